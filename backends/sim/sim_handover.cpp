@@ -35,8 +35,8 @@ void SimHandover::resume() {
 MasterFitness SimHandover::report_of(Place master) const {
   MasterFitness report{.can_write = !troubles_.at(master, Trouble::RefuseWrites) &&
                                     !troubles_.at(master, Trouble::FullDisk),
-                       .certificate_ended = troubles_.at(master, Trouble::CertificateEnds)};
-  if (report.certificate_ended || troubles_.at(master, Trouble::RefuseSessions)) return report;
+                       .certificate_expired = troubles_.at(master, Trouble::CertificateEnds)};
+  if (report.certificate_expired || troubles_.at(master, Trouble::RefuseSessions)) return report;
   for (std::uint32_t i = 0; i < agents_; ++i) {
     const Agent* const agent = world_.agent(i);
     if (agent == nullptr || agent->registered()) continue;
@@ -59,7 +59,7 @@ std::vector<MasterFitness> SimHandover::reports_beside(Place master) const {
 }
 
 bool SimHandover::defers(Place master) const {
-  if (!Handover::defers(report_of(master), reports_beside(master))) return false;
+  if (!Handover::should_defer(report_of(master), reports_beside(master))) return false;
   PROBE("election: a standby lets a better one go first");
   return true;
 }

@@ -137,7 +137,7 @@ void FullCluster::next_alarm() {
 
 bool FullCluster::decided() const {
   const ShapeOutlook outlook = master_.outlook(kUrgent, role_of(kUrgent.number), now_).at(0);
-  return outlook.waiting == 0 || outlook.obstacle != PreemptionObstacle::None;
+  return outlook.waiting == 0 || outlook.wait_reason != PreemptionWaitReason::None;
 }
 
 void FullCluster::update(const Task& task, TaskState state) {

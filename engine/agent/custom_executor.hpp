@@ -33,7 +33,7 @@ struct CustomExecutor {
     std::optional<Duration> killed;
     // True if a kill request specified the grace period explicitly. Only then is the period passed
     // on to the executor.
-    bool grace_named = false;
+    bool has_explicit_grace = false;
   };
   struct Heard {
     Uuid uuid;  // The uuid that the executor gave the update.

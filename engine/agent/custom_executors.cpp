@@ -10,11 +10,11 @@ namespace {
 
 // How many updates are remembered per executor to detect duplicates. This is more than an executor
 // resends after a lost session.
-constexpr std::size_t kHeardMax = 1024;
+constexpr std::size_t kReceivedMax = 1024;
 // The limit on the bytes of a task's updates that the framework has not acknowledged.
-constexpr std::size_t kUntoldMax = std::size_t{16} << 20U;
+constexpr std::size_t kUnackedBytesMax = std::size_t{16} << 20U;
 // The prefix of an executor's process name. A task name cannot contain this character.
-constexpr char kMark = '/';
+constexpr char kProcessPrefix = '/';
 
 // Returns the approximate size of an update in bytes. The constant is an estimate for the fields
 // that are not counted.
@@ -53,9 +53,9 @@ void resize(const CustomExecutor& executor, Outbox& out) {
   out.resize(executor.framework, process_name(executor.info->name), needs_of(executor));
 }
 
-void hear(CustomExecutor& executor, CustomExecutor::Heard heard) {
-  if (executor.heard.size() == kHeardMax) executor.heard.erase(executor.heard.begin());
-  executor.heard.push_back(heard);
+void record_received(CustomExecutor& executor, CustomExecutor::Heard received) {
+  if (executor.heard.size() == kReceivedMax) executor.heard.erase(executor.heard.begin());
+  executor.heard.push_back(received);
 }
 
 TaskStatus end_of(const CustomExecutor& executor, const CustomExecutor::Task& task,
@@ -86,7 +86,7 @@ TaskStatus end_of(const CustomExecutor& executor, const CustomExecutor::Task& ta
 
 }  // namespace
 
-Text process_name(const Text& executor) { return Text(kMark + executor.str()); }
+Text process_name(const Text& executor) { return Text(kProcessPrefix + executor.str()); }
 
 CustomExecutors::Executor* CustomExecutors::find(FrameworkId framework, const Text& name) {
   return first_of(executors_, [&](const Executor& one) {
@@ -110,7 +110,7 @@ void CustomExecutors::prepare(ExecutorAccepted executor, bool checkpoint) {
   executors_.push_back({.framework = executor.framework,
                         .info = std::move(executor.executor),
                         .owner = std::move(executor.owner),
-                        .number = ++numbers_,
+                        .number = ++last_number_,
                         .checkpoint = checkpoint});
 }
 
@@ -122,8 +122,8 @@ bool CustomExecutors::cancel(FrameworkId framework, const Text& executor) {
 
 bool CustomExecutors::assign(FrameworkId framework, const Ref<TaskInfo>& task, Time now,
                              Outbox& out) {
-  Executor* const its = find(framework, task->executor->name);
-  if (its == nullptr || its->phase == Phase::Ending) {
+  Executor* const existing = find(framework, task->executor->name);
+  if (existing == nullptr || existing->phase == Phase::Ending) {
     reports_.push_back({framework,
                         task->name,
                         {.timestamp = now,
@@ -132,9 +132,9 @@ bool CustomExecutors::assign(FrameworkId framework, const Ref<TaskInfo>& task, T
                          .reason = StatusReason::ExecutorTerminated}});
     return false;
   }
-  Executor& executor = *its;
+  Executor& executor = *existing;
   executor.tasks.push_back({.info = task});
-  give(executor, out);
+  send_tasks(executor, out);
   if (executor.phase != Phase::Absent) return false;
   executor.phase = Phase::Starting;
   out.launch(process_of(executor, task->agent));
@@ -187,12 +187,12 @@ void CustomExecutors::recover(FrameworkId framework, const Ref<TaskInfo>& task, 
 void CustomExecutors::recover_heard(FrameworkId framework, const TaskInfo& task,
                                     const Ref<StatusDetails>& update) {
   Executor* const executor = find(framework, task.executor->name);
-  if (executor != nullptr && update) hear(*executor, {update->said, true});
+  if (executor != nullptr && update) record_received(*executor, {update->said, true});
 }
 
 // Sends the executor all tasks that have not been sent yet. The tasks of a group are sent in one
 // message, once all of them have been assigned.
-void CustomExecutors::give(Executor& executor, Outbox& out) {
+void CustomExecutors::send_tasks(Executor& executor, Outbox& out) {
   if (!executor.session.valid()) return;
   resize(executor, out);
   for (const Task& first : executor.tasks) {
@@ -218,18 +218,18 @@ bool CustomExecutors::kill(FrameworkId framework, const TaskInfo& task,
                            std::optional<Duration> grace, Time now, Outbox& out) {
   Executor* const executor = find(framework, task.executor->name);
   if (executor == nullptr) return true;
-  Task* const its = first_of(executor->tasks, named(task.name));
-  if (its == nullptr) return true;
-  if (its->given) {
+  Task* const entry = first_of(executor->tasks, named(task.name));
+  if (entry == nullptr) return true;
+  if (entry->given) {
     // Remember the kill, so that it can be resent when the executor reregisters.
-    if (grace || !its->killed) its->killed = grace.value_or(task.kill_grace);
-    its->grace_named |= grace.has_value();
+    if (grace || !entry->killed) entry->killed = grace.value_or(task.kill_grace);
+    entry->has_explicit_grace |= grace.has_value();
     if (executor->session.valid()) {
       out.send(executor->session, KillTask{framework, task.name, grace});
     }
     return true;
   }
-  report(*executor, *its,
+  report(*executor, *entry,
          {.timestamp = now,
           .message = Text("The task was killed before its executor got it"),
           .state = TaskState::Killed,
@@ -259,7 +259,7 @@ void CustomExecutors::subscribe(const SubscribeExecutor& message, SessionId sess
                                        .owner = executor->owner,
                                        .agent = host.id,
                                        .host = host.info});
-  for (const ExecutorUpdate& said : message.updates) update(said, session, out);
+  for (const ExecutorUpdate& pending : message.updates) update(pending, session, out);
   executor->recovered = false;
   const bool had_tasks = !executor->tasks.empty();
   drop_unknown(*executor, message, now);
@@ -270,9 +270,9 @@ void CustomExecutors::subscribe(const SubscribeExecutor& message, SessionId sess
   for (const Task& task : executor->tasks) {
     if (!task.killed) continue;
     out.send(session, KillTask{executor->framework, task.info->name,
-                               task.grace_named ? task.killed : std::nullopt});
+                               task.has_explicit_grace ? task.killed : std::nullopt});
   }
-  give(*executor, out);
+  send_tasks(*executor, out);
 }
 
 // Reports as dropped each task that was sent to the executor but that the executor does not know.
@@ -295,17 +295,17 @@ void CustomExecutors::update(const ExecutorUpdate& message, SessionId session, O
   Executor* const executor = find(session);
   if (executor == nullptr) return;
   Task* const task = first_of(executor->tasks, named(message.task));
-  const Uuid& said = message.details->said;
-  const CustomExecutor::Heard* const known =
-      first_of(executor->heard, [&](const CustomExecutor::Heard& one) { return one.uuid == said; });
+  const Uuid& executor_uuid = message.details->said;
+  const CustomExecutor::Heard* const known = first_of(
+      executor->heard, [&](const CustomExecutor::Heard& one) { return one.uuid == executor_uuid; });
   if (known != nullptr && !known->durable)
     return;  // This is a duplicate. The original update is acknowledged when it becomes durable.
   if (known != nullptr || task == nullptr || !task->given) {
-    return out.send(session, ExecutorAcknowledged{message.task, said});
+    return out.send(session, ExecutorAcknowledged{message.task, executor_uuid});
   }
-  if (task->untold > kUntoldMax && !is_terminal(message.state)) return;
+  if (task->untold > kUnackedBytesMax && !is_terminal(message.state)) return;
   task->untold += size_of(*message.details);
-  hear(*executor, {said, false});
+  record_received(*executor, {executor_uuid, false});
   task->silent = false;
   report(*executor, *task,
          {.timestamp = message.timestamp,
@@ -324,7 +324,8 @@ void CustomExecutors::acknowledge(FrameworkId framework, const TaskInfo& task,
   Executor* const executor =
       update && task.executor ? find(framework, task.executor->name) : nullptr;
   if (executor == nullptr) return;
-  for (CustomExecutor::Heard& heard : executor->heard) heard.durable |= heard.uuid == update->said;
+  for (CustomExecutor::Heard& received : executor->heard)
+    received.durable |= received.uuid == update->said;
   if (executor->session.valid()) {
     out.send(executor->session, ExecutorAcknowledged{task.name, update->said});
   }
@@ -334,8 +335,8 @@ void CustomExecutors::delivered(FrameworkId framework, const TaskInfo& task,
                                 const Ref<StatusDetails>& update) {
   Executor* const executor =
       update && task.executor ? find(framework, task.executor->name) : nullptr;
-  Task* const its = executor == nullptr ? nullptr : first_of(executor->tasks, named(task.name));
-  if (its != nullptr) its->untold -= std::min(its->untold, size_of(*update));
+  Task* const entry = executor == nullptr ? nullptr : first_of(executor->tasks, named(task.name));
+  if (entry != nullptr) entry->untold -= std::min(entry->untold, size_of(*update));
 }
 
 void CustomExecutors::forward(const MessageToExecutor& message, Outbox& out) {
@@ -382,16 +383,16 @@ void CustomExecutors::alarm(std::uint64_t owner, Outbox& out) {
   out.kill(executor->framework, process_name(executor->info->name), Duration{});
 }
 
-void CustomExecutors::started(const TaskStarted& report_of) {
+void CustomExecutors::on_started(const TaskStarted& report_of) {
   const std::string_view name = report_of.task.view();
-  if (!name.starts_with(kMark)) return;
+  if (!name.starts_with(kProcessPrefix)) return;
   Executor* const executor = find(report_of.framework, Text(name.substr(1)));
   if (executor != nullptr) executor->started = true;
 }
 
 bool CustomExecutors::ended(const TaskEnded& report_of, Time now, Outbox& out) {
   std::string_view name = report_of.task.view();
-  if (!name.starts_with(kMark)) return false;
+  if (!name.starts_with(kProcessPrefix)) return false;
   name.remove_prefix(1);
   Executor* const executor = find(report_of.framework, Text(name));
   if (executor == nullptr || executor->phase == Phase::Absent) return true;

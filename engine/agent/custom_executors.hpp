@@ -112,7 +112,7 @@ class CustomExecutors {
 
   void closed(SessionId session);
   void alarm(std::uint64_t owner, Outbox& out);
-  void started(const TaskStarted& report);
+  void on_started(const TaskStarted& report);
   // Handles the end of an executor's process. Returns false if the report is about a task and not
   // about an executor.
   [[nodiscard]] bool ended(const TaskEnded& report, Time now, Outbox& out);
@@ -155,7 +155,7 @@ class CustomExecutors {
   [[nodiscard]] Executor* find(FrameworkId framework, const Text& name);
   [[nodiscard]] Executor* find(SessionId session);
   [[nodiscard]] RunTask process_of(const Executor& executor, AgentId agent) const;
-  void give(Executor& executor, Outbox& out);
+  void send_tasks(Executor& executor, Outbox& out);
   void drop_unknown(Executor& executor, const SubscribeExecutor& message, Time now);
   void shut_down(Executor& executor, Time now, Outbox& out);
   void end(Executor& executor, Outbox& out);
@@ -165,7 +165,7 @@ class CustomExecutors {
   std::vector<Executor> executors_;
   std::vector<Report> reports_;
   std::vector<Exit> exits_;
-  std::uint64_t numbers_ = 0;
+  std::uint64_t last_number_ = 0;
 };
 
 }  // namespace meseta

@@ -19,7 +19,7 @@ using Deferred = VolumeWork::Deferred;
 
 // At most this many requests at the front of the queue of deferred requests are examined after each
 // event.
-constexpr std::size_t kDeferredSeenMax = 32;
+constexpr std::size_t kDeferredScanMax = 32;
 
 // A common view of a RunTask or RunTaskGroup message. For any other request, `tasks` is empty.
 struct LaunchView {
@@ -52,8 +52,9 @@ bool launch_waits(const State& a, const LaunchView& launch, std::span<const Defe
     }
     // Tasks of the same executor must stay in order, because the first task starts the executor.
     const LaunchView other = launch_in(one.event);
-    const Ref<ExecutorInfo>& its = other.tasks.front()->executor;
-    return other.framework == launch.framework && executor && its && its->name == executor->name;
+    const Ref<ExecutorInfo>& other_executor = other.tasks.front()->executor;
+    return other.framework == launch.framework && executor && other_executor &&
+           other_executor->name == executor->name;
   });
 }
 
@@ -73,19 +74,19 @@ bool operation_waits(const State& a, const ApplyOperation& operation,
 
 // Returns true if the request at this position of the queue must keep waiting. For a CREATE that
 // can proceed, this starts the creation of the volume, and the request waits until that is done.
-bool stays_deferred(State& a, std::size_t position, const Turn& turn) {
+bool must_wait(State& a, std::size_t position, const Turn& turn) {
   Deferred& it = a.volumes->deferred[position];
   const std::span<const Deferred> earlier(a.volumes->deferred.data(), position);
   if (!it.event.body.is<ApplyOperation>()) return launch_waits(a, launch_in(it.event), earlier);
   const auto& operation = it.event.as<ApplyOperation>();
   if (it.request != 0 || operation_waits(a, operation, earlier)) return true;
-  const Resources made = volumes_apart(operation.to, operation.from);
-  if (made.empty() || !operation_error(a, operation).empty()) return false;
-  if (a.volumes->changes(made) || volumes_in_use(a, made)) {
+  const Resources created = volumes_not_in(operation.to, operation.from);
+  if (created.empty() || !operation_error(a, operation).empty()) return false;
+  if (a.volumes->is_changing(created) || volumes_in_use(a, created)) {
     PROBE("volumes: a new volume waits for the end of an old one");
     return true;
   }
-  it.request = begin_creation(a, made, turn);
+  it.request = begin_creation(a, created, turn);
   return true;
 }
 
@@ -137,8 +138,8 @@ bool defer(State& a, const Turn& turn) {
 
 void resume_deferred(State& a, const Turn& turn) {
   std::vector<Deferred>& all = a.volumes->deferred;
-  for (std::size_t position = 0; position < std::min(all.size(), kDeferredSeenMax);) {
-    if (stays_deferred(a, position, turn)) {
+  for (std::size_t position = 0; position < std::min(all.size(), kDeferredScanMax);) {
+    if (must_wait(a, position, turn)) {
       ++position;
       continue;
     }

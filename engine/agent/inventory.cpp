@@ -12,8 +12,8 @@ bool Inventory::has(const Resources& named) const {
 }
 
 bool Inventory::fits(const Resources& needed) const {
-  if (needed.simple()) return space_.contains(allocated_ + needed);
-  return space_.contains(allocated_ + bare(needed.non_shared()));
+  if (needed.simple()) return capacity_.contains(allocated_ + needed);
+  return capacity_.contains(allocated_ + bare(needed.non_shared()));
 }
 
 LaunchError Inventory::launch_error(const Resources& needed) const {
@@ -41,7 +41,7 @@ void Inventory::release(const Resources& needed) {
 
 void Inventory::set_total(const Resources& total) {
   total_ = total;
-  space_ = bare(total.non_shared());
+  capacity_ = bare(total.non_shared());
 }
 
 bool Inventory::lend(const Resources& revocable) {
@@ -55,7 +55,7 @@ bool Inventory::lend(const Resources& revocable) {
 }
 
 Resources Inventory::free() const {
-  Resources left = space_;
+  Resources left = capacity_;
   left.subtract_saturating(allocated_);
   return left + total_.shared();
 }

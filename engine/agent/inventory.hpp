@@ -55,7 +55,7 @@ class Inventory {
  private:
   Resources total_;
   // The total without shared resources, and with reservations and volumes stripped.
-  Resources space_;
+  Resources capacity_;
   // The resources that tasks use, without shared resources, and with reservations and volumes
   // stripped.
   Resources allocated_;

@@ -9,13 +9,13 @@
 namespace meseta {
 
 void Journal::note(Record record, Outbox& out) {
-  if (!failed_) out.persist(++tickets_, std::move(record));
+  if (!failed_) out.persist(++last_ticket_, std::move(record));
 }
 
 void Journal::save(Task task, Record record, Outbox& out) {
-  ++tickets_;
-  if (!failed_) out.persist(tickets_, record);
-  waiting_.push_back({tickets_, task, std::move(record)});
+  ++last_ticket_;
+  if (!failed_) out.persist(last_ticket_, record);
+  waiting_.push_back({last_ticket_, task, std::move(record)});
 }
 
 std::vector<Journal::Entry> Journal::stored(std::uint64_t ticket) {
@@ -30,9 +30,9 @@ std::vector<Journal::Entry> Journal::stored(std::uint64_t ticket) {
 
 bool Journal::failed(std::uint64_t ticket) {
   const bool waited = !waiting_.empty() && waiting_.back().ticket >= ticket;
-  if (!waited || failed_ || ticket <= given_up_) return false;
+  if (!waited || failed_ || ticket <= failed_up_to_) return false;
   PROBE("agent: the disk fails");
-  given_up_ = tickets_;
+  failed_up_to_ = last_ticket_;
   failed_ = true;
   return true;
 }
@@ -40,7 +40,7 @@ bool Journal::failed(std::uint64_t ticket) {
 void Journal::resume(Outbox& out) {
   if (!std::exchange(failed_, false)) return;
   for (Entry& entry : waiting_) {
-    entry.ticket = ++tickets_;
+    entry.ticket = ++last_ticket_;
     out.persist(entry.ticket, entry.record);
   }
 }

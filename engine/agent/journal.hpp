@@ -45,8 +45,8 @@ class Journal {
   void drop(Task task);
 
  private:
-  std::uint64_t tickets_ = 0;   // The most recently assigned ticket.
-  std::uint64_t given_up_ = 0;  // The value of tickets_ when the store last failed.
+  std::uint64_t last_ticket_ = 0;   // The most recently assigned ticket.
+  std::uint64_t failed_up_to_ = 0;  // The value of last_ticket_ when the store last failed.
   bool failed_ = false;
   std::vector<Entry> waiting_;  // The records that are not durable yet, sorted by ticket.
 };

@@ -21,7 +21,7 @@ void prepare(State& a, Slot slot, bool checkpoint, const Ref<FrameworkInfo>& own
     a.custom_executors.prepare(executor, checkpoint);
     if (checkpoint) a.journal.save(Journal::kExecutor, executor, turn.out);
   }
-  if (a.victims) a.victims->past.use(task.framework, task.info->resources->scalars());
+  if (a.victims) a.victims->past.record_launch(task.framework, task.info->resources->scalars());
   task.phase = Phase::Waiting;
   task.checkpoint = checkpoint;
   if (!checkpoint) return launch_task(a, slot, turn);
@@ -109,11 +109,11 @@ void learn_owner(State& a, FrameworkId framework, const Ref<FrameworkInfo>& owne
     const std::vector<Slot> tasks = a.tasks.ordered();
     const std::vector<RegisterAgent::Hosted> executors = a.executors.list();
     const std::vector<CompletedTask> completed = a.completed.list();
-    const auto is_its = [&](const auto& one) { return one.framework == known; };
-    return std::any_of(executors.begin(), executors.end(), is_its) ||
-           std::any_of(completed.begin(), completed.end(), is_its) ||
+    const auto matches = [&](const auto& one) { return one.framework == known; };
+    return std::any_of(executors.begin(), executors.end(), matches) ||
+           std::any_of(completed.begin(), completed.end(), matches) ||
            std::any_of(tasks.begin(), tasks.end(),
-                       [&](Slot slot) { return is_its(a.tasks[slot]); });
+                       [&](Slot slot) { return matches(a.tasks[slot]); });
   });
 }
 

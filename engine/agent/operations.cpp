@@ -42,7 +42,7 @@ bool knows_operation(const State& a, const Uuid& uuid) {
 Text operation_error(const State& a, const ApplyOperation& message) {
   const Resources& total = a.inventory.total();
   if (!total.contains(message.from)) return Text("The agent has no " + to_string(message.from));
-  if (!share_a_volume(volumes_apart(message.to, message.from), total)) return {};
+  if (!share_a_volume(volumes_not_in(message.to, message.from), total)) return {};
   return Text("The agent has a volume in the place of " + to_string(message.to));
 }
 
@@ -62,9 +62,9 @@ void on_apply_operation(State& a, const ApplyOperation& message, const Turn& tur
   a.inventory.set_total(a.inventory.total() - message.from + message.to);
   Resources destroyed;
   if (a.volumes) {
-    destroyed = volumes_apart(message.from, message.to);
-    a.volumes->unstored += volumes_apart(message.to, message.from);
-    a.volumes->set_aside = volumes_apart(a.volumes->set_aside, message.to);
+    destroyed = volumes_not_in(message.from, message.to);
+    a.volumes->unstored += volumes_not_in(message.to, message.from);
+    a.volumes->set_aside = volumes_not_in(a.volumes->set_aside, message.to);
   }
   if (destroyed.empty()) {
     OperationStatus status = outcome_of(a, message, OperationState::Finished);
@@ -121,8 +121,8 @@ void send_new_outcomes(State& a, const Turn& turn) {
   for (const Outcomes::Number number : a.outcomes.unsent()) {
     const auto pushed = a.updates.push(StatusUpdates::kNone, number, {}, turn.now);
     a.outcomes[number].stream = pushed.stream;
-    if (is_among(a.options.externals, a.outcomes[number].status.framework)) {
-      a.updates.stretch(pushed.stream, turn.now);
+    if (is_external_framework(a.options.externals, a.outcomes[number].status.framework)) {
+      a.updates.use_long_retries(pushed.stream, turn.now);
     }
     if (pushed.send) send_head(a, pushed.stream, turn);
   }

@@ -30,10 +30,10 @@ class Owners {
   template <class Has>
   void learn(FrameworkId framework, Ref<FrameworkInfo> info, Has has) {
     owners_.insert_or_assign(framework, std::move(info));
-    if (owners_.size() < most_) return;
+    if (owners_.size() < prune_at_) return;
     std::erase_if(owners_,
                   [&](const auto& known) { return known.first != framework && !has(known.first); });
-    most_ = 2 * owners_.size() + kIdleMax;
+    prune_at_ = 2 * owners_.size() + kIdleMax;
   }
 
  private:
@@ -41,7 +41,7 @@ class Owners {
 
   std::map<FrameworkId, Ref<FrameworkInfo>> owners_;
   // The table size at which frameworks without tasks are next removed.
-  std::size_t most_ = kIdleMax;
+  std::size_t prune_at_ = kIdleMax;
 };
 
 }  // namespace meseta

@@ -6,7 +6,7 @@
 
 namespace meseta::agent {
 
-void PastVictims::add(PreemptedTask task, const Quantities& room, Time now) {
+void PastVictims::add(PreemptedTask task, const Quantities& freed, Time now) {
   const PreemptionCause& cause = *task.cause;
   bool latest = !cause.group.empty();
   for (Entry& entry : entries_) {
@@ -18,17 +18,17 @@ void PastVictims::add(PreemptedTask task, const Quantities& room, Time now) {
     latest = !entry.latest;
   }
   task.ended = true;
-  entries_.push_back({.task = std::move(task), .room = room, .ended = now, .latest = latest});
+  entries_.push_back({.task = std::move(task), .freed = freed, .ended = now, .latest = latest});
   prune();
   if (entries_.size() > kVictimsMax) entries_.erase(entries_.begin());
 }
 
-void PastVictims::use(FrameworkId framework, Quantities launched) {
+void PastVictims::record_launch(FrameworkId framework, Quantities launched) {
   for (Entry& entry : entries_) {
     if (launched.empty()) break;
     if (!entry.task.room_unused || entry.task.cause->framework != framework) continue;
     entry.task.room_unused = false;
-    launched = launched - launched.min(entry.room);
+    launched = launched - launched.min(entry.freed);
   }
   prune();
 }
@@ -36,8 +36,8 @@ void PastVictims::use(FrameworkId framework, Quantities launched) {
 void PastVictims::age(Time from, Time to) {
   for (Entry& entry : entries_) {
     entry.age = entry.age + (to - std::max(from, entry.ended));
-    if (entry.age > kRoomSpan) entry.task.room_unused = false;
-    if (entry.age > kGroupSpan) entry.latest = false;
+    if (entry.age > kFreedLifetime) entry.task.room_unused = false;
+    if (entry.age > kGroupLifetime) entry.latest = false;
   }
   prune();
 }

@@ -2,9 +2,9 @@
 // report them to a new master.
 //
 // A victim is remembered for two reasons: the resources that it freed have not been used yet (for
-// at most kRoomSpan), or it is the latest victim of its AwayLimit group (for at most kGroupSpan).
-// Only time during which the agent has a master counts toward these limits, because no task can be
-// launched without a master.
+// at most kFreedLifetime), or it is the latest victim of its AwayLimit group (for at most
+// kGroupLifetime). Only time during which the agent has a master counts toward these limits,
+// because no task can be launched without a master.
 #pragma once
 
 #include <cstddef>
@@ -17,15 +17,15 @@ namespace meseta::agent {
 
 class PastVictims {
  public:
-  static constexpr Duration kRoomSpan = minutes(5);
-  static constexpr Duration kGroupSpan = days(1);
+  static constexpr Duration kFreedLifetime = minutes(5);
+  static constexpr Duration kGroupLifetime = days(1);
   // The maximum number of victims. If there are more, the oldest victim is removed.
   static constexpr std::size_t kVictimsMax = 1024;
 
-  void add(PreemptedTask task, const Quantities& room, Time now);
+  void add(PreemptedTask task, const Quantities& freed, Time now);
   // Records that `framework` has launched a task with the resources `launched`. The resources that
   // victims freed for this framework are marked as used, oldest first, until they cover the task.
-  void use(FrameworkId framework, Quantities launched);
+  void record_launch(FrameworkId framework, Quantities launched);
   // Adds the interval from `from` to `to`, during which the agent had a master, to the age of each
   // victim, and removes the victims that have expired.
   void age(Time from, Time to);
@@ -35,7 +35,7 @@ class PastVictims {
  private:
   struct Entry {
     PreemptedTask task;
-    Quantities room;
+    Quantities freed;
     Time ended;
     Duration age;
     bool latest = false;  // True if this is the most recent victim of its AwayLimit group.

@@ -66,7 +66,8 @@ void recover_task(State& a, const TaskId& id, const Checkpoint::Task& known, con
   for (const StatusUpdate& status : known.updates) {
     task.stream =
         a.updates.push(task.stream, slot, status_of(status), status.uuid.low, turn.now).stream;
-    if (is_among(a.options.externals, id.framework)) a.updates.stretch(task.stream, turn.now);
+    if (is_external_framework(a.options.externals, id.framework))
+      a.updates.use_long_retries(task.stream, turn.now);
   }
   if (known.preemption) recover_victim(a, slot, known.preemption, turn);
   const bool custom = has_custom_executor(task);

@@ -11,7 +11,7 @@ namespace {
 
 // Returns the terminal status for a task that an earlier agent process checkpointed, but that the
 // launcher does not know. `state` is the task's last known state.
-TaskStatus lost(TaskState state, Time now) {
+TaskStatus lost_status(TaskState state, Time now) {
   if (state == TaskState::Staging || state == TaskState::Starting) {
     return {.timestamp = now,
             .message = Text("The agent was restarted before it launched the task"),
@@ -28,10 +28,10 @@ TaskStatus lost(TaskState state, Time now) {
 
 void on_task_started(State& a, const TaskStarted& report, const Turn& turn) {
   const Slot slot = a.tasks.find(report.framework, report.task);
-  if (slot == kNoSlot) return a.custom_executors.started(report);
+  if (slot == kNoSlot) return a.custom_executors.on_started(report);
   if (a.tasks[slot].muted) return;
   const HostedTask& task = a.tasks[slot];
-  const Ref<Supervision> terms = task.info->supervision;
+  const Ref<Supervision> supervision = task.info->supervision;
   // True if TASK_KILLING has already been reported, so that TASK_RUNNING must not follow.
   const bool late = task.killed && reports_transitions(a, task.framework);
   // Do not report TASK_RUNNING again for a recovered task that was already running.
@@ -40,10 +40,10 @@ void on_task_started(State& a, const TaskStarted& report, const Turn& turn) {
                   {.timestamp = turn.now,
                    .state = TaskState::Running,
                    .source = StatusSource::Executor,
-                   .details = terms ? details_of(*terms) : nullptr},
+                   .details = supervision ? details_of(*supervision) : nullptr},
                   turn);
   }
-  if (!terms || task.killed) return;
+  if (!supervision || task.killed) return;
   a.supervisor.begin(slot, {.framework = task.framework, .task = task.info}, turn.now, turn.out);
 }
 
@@ -59,7 +59,7 @@ void on_task_ended(State& a, const TaskEnded& report, const Turn& turn) {
   const HostedTask& task = a.tasks[slot];
   if (task.phase != Phase::Launched) return;
   if (report.state == TaskState::Gone && report.reason == StatusReason::None) {
-    return end_task(a, slot, lost(task.state, turn.now), turn);
+    return end_task(a, slot, lost_status(task.state, turn.now), turn);
   }
   end_task(
       a, slot,
@@ -74,16 +74,16 @@ void on_task_ended(State& a, const TaskEnded& report, const Turn& turn) {
 void on_task_checked(State& a, const TaskChecked& report, const Turn& turn) {
   const Slot slot = a.tasks.find(report.framework, report.task);
   if (slot == kNoSlot) return;
-  const auto news = a.supervisor.hear(slot, report, turn.now, turn.out);
-  if (!news) return;
+  const auto change = a.supervisor.hear(slot, report, turn.now, turn.out);
+  if (!change) return;
   report_status(a, slot,
                 {.timestamp = turn.now,
                  .state = TaskState::Running,
                  .source = StatusSource::Executor,
-                 .reason = news->reason,
-                 .details = news->details},
+                 .reason = change->reason,
+                 .details = change->details},
                 turn);
-  if (!news->hopeless) return;
+  if (!change->hopeless) return;
   a.tasks[slot].unhealthy = true;
   kill_task(a, slot, {}, turn);
 }

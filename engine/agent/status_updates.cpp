@@ -29,7 +29,7 @@ StatusUpdates::StatusUpdates(Options options) : next_ordinal_(options.first_ordi
   }
 }
 
-void StatusUpdates::stretch(Stream stream, Time now) {
+void StatusUpdates::use_long_retries(Stream stream, Time now) {
   Entry& entry = streams_[stream];
   if (std::exchange(entry.first_list, intervals_) != 0 || entry.list == kUnsent) return;
   unlink(stream);
@@ -39,10 +39,10 @@ void StatusUpdates::stretch(Stream stream, Time now) {
 StatusUpdates::Pushed StatusUpdates::push(Stream stream, std::uint32_t task, TaskStatus status,
                                           std::uint64_t ordinal, Time now) {
   if (stream != kNone) {
-    streams_[stream].later.push_back({std::move(status), ordinal});
+    streams_[stream].queued.push_back({std::move(status), ordinal});
     return {stream, false};
   }
-  stream = make();
+  stream = allocate();
   Entry& entry = streams_[stream];
   entry.head = std::move(status);
   entry.ordinal = ordinal;
@@ -61,13 +61,13 @@ StatusUpdates::Acknowledged StatusUpdates::acknowledge(Stream stream, std::uint6
   Entry& entry = streams_[stream];
   if (entry.ordinal != ordinal) return Acknowledged::Stale;
   unlink(stream);
-  if (entry.later.empty()) {
+  if (entry.queued.empty()) {
     release(stream);
     return Acknowledged::Empty;
   }
-  entry.head = std::move(entry.later.front().status);
-  entry.ordinal = entry.later.front().ordinal;
-  entry.later.erase(entry.later.begin());
+  entry.head = std::move(entry.queued.front().status);
+  entry.ordinal = entry.queued.front().ordinal;
+  entry.queued.erase(entry.queued.begin());
   if (paused_) {
     link(stream, kUnsent);
     return Acknowledged::Queued;
@@ -124,7 +124,7 @@ StatusUpdates::Stream StatusUpdates::take_due(Time now) {
 
 TaskState StatusUpdates::latest(Stream stream) const {
   const Entry& entry = streams_[stream];
-  return entry.later.empty() ? entry.head.state : entry.later.back().status.state;
+  return entry.queued.empty() ? entry.head.state : entry.queued.back().status.state;
 }
 
 void StatusUpdates::prefetch() const {
@@ -132,7 +132,7 @@ void StatusUpdates::prefetch() const {
   prefetch_lines(streams_.data() + (free_ == kNone ? 0 : free_), sizeof(Entry));
 }
 
-StatusUpdates::Stream StatusUpdates::make() {
+StatusUpdates::Stream StatusUpdates::allocate() {
   if (free_ == kNone) {
     CHECK(streams_.size() < kNone);
     streams_.emplace_back();
@@ -147,7 +147,7 @@ void StatusUpdates::release(Stream stream) {
   Entry& entry = streams_[stream];
   entry.head.message = Text{};
   entry.ordinal = 0;
-  entry.later.clear();
+  entry.queued.clear();
   entry.next = free_;
   free_ = stream;
 }

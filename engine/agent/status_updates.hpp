@@ -85,7 +85,7 @@ class StatusUpdates {
 
   // Switches the stream to the longer retry intervals for external frameworks, which run in real
   // time against a simulated cluster. Options::externals must be set.
-  void stretch(Stream stream, Time now);
+  void use_long_retries(Stream stream, Time now);
 
   enum class Acknowledged : std::uint8_t {
     Stale,   // The acknowledgement is not for the stream's head, and was ignored.
@@ -118,7 +118,7 @@ class StatusUpdates {
   void prefetch() const;
 
  private:
-  struct Later {
+  struct QueuedUpdate {
     TaskStatus status;
     std::uint64_t ordinal;
   };
@@ -126,7 +126,7 @@ class StatusUpdates {
     TaskStatus head;
     std::uint64_t ordinal = 0;
     Time due;
-    std::vector<Later> later;
+    std::vector<QueuedUpdate> queued;
     std::uint32_t task = 0;
     Stream previous = kNone;
     Stream next = kNone;  // The next entry in the same retry list, or in the list of free entries.
@@ -139,7 +139,7 @@ class StatusUpdates {
     Stream last = kNone;
   };
 
-  Stream make();
+  Stream allocate();
   void release(Stream stream);
   void send(Stream stream, std::size_t list, Time now);
   void link(Stream stream, std::size_t list);

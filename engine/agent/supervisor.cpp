@@ -13,16 +13,16 @@ void Supervisor::recover(Task task, const RunTask& run, Time started) {
 }
 
 void Supervisor::begin(Task task, const RunTask& run, Time now, Outbox& out) {
-  const Ref<Supervision>& terms = run.task->supervision;
-  if (!terms) return;
-  Watched& its = watched_.try_emplace(task, Watched{.run = run, .started = now}).first->second;
-  its.since = now;
-  its.known.check.kind = terms->status.kind;
-  if (terms->completion_max > Duration{}) {
-    out.arm(alarms_.deadline, task, its.started + terms->completion_max);
+  const Ref<Supervision>& supervision = run.task->supervision;
+  if (!supervision) return;
+  Watched& watched = watched_.try_emplace(task, Watched{.run = run, .started = now}).first->second;
+  watched.since = now;
+  watched.known.check.kind = supervision->status.kind;
+  if (supervision->completion_max > Duration{}) {
+    out.arm(alarms_.deadline, task, watched.started + supervision->completion_max);
   }
   for (const CheckPurpose purpose : {CheckPurpose::Status, CheckPurpose::Health}) {
-    const CheckTerms& check = terms->check(purpose);
+    const CheckTerms& check = supervision->check(purpose);
     if (check.kind != CheckKind::None) arm(task, purpose, now + check.delay, out);
   }
 }
@@ -42,14 +42,14 @@ std::optional<Supervisor::News> Supervisor::hear(Task task, const TaskChecked& r
                                                  Outbox& out) {
   const auto found = watched_.find(task);
   if (found == watched_.end()) return std::nullopt;
-  Watched& its = found->second;
-  const CheckTerms& terms = its.run.task->supervision->check(report.purpose);
-  arm(task, report.purpose, now + std::max(terms.interval, kIntervalMin), out);
-  const CheckResult result{terms.kind, report.value};
-  auto news = report.purpose == CheckPurpose::Health ? hear_health(its, result, now)
-                                                     : hear_status(its, result);
-  if (news) ++its.unacknowledged;
-  return news;
+  Watched& watched = found->second;
+  const CheckTerms& settings = watched.run.task->supervision->check(report.purpose);
+  arm(task, report.purpose, now + std::max(settings.interval, kIntervalMin), out);
+  const CheckResult result{settings.kind, report.value};
+  auto change = report.purpose == CheckPurpose::Health ? on_health_check(watched, result, now)
+                                                       : on_status_check(watched, result);
+  if (change) ++watched.unacknowledged;
+  return change;
 }
 
 void Supervisor::acknowledged(Task task) {
@@ -57,32 +57,34 @@ void Supervisor::acknowledged(Task task) {
   if (found != watched_.end()) found->second.unacknowledged = 0;
 }
 
-std::optional<Supervisor::News> Supervisor::hear_status(Watched& its, const CheckResult& result) {
-  if (result == its.known.check || its.unacknowledged >= kUnacknowledgedMax) return std::nullopt;
-  its.known.check = result;
-  return News{StatusReason::TaskCheckStatusUpdated, make_ref(its.known)};
+std::optional<Supervisor::News> Supervisor::on_status_check(Watched& watched,
+                                                            const CheckResult& result) {
+  if (result == watched.known.check || watched.unacknowledged >= kUnacknowledgedMax)
+    return std::nullopt;
+  watched.known.check = result;
+  return News{StatusReason::TaskCheckStatusUpdated, make_ref(watched.known)};
 }
 
-std::optional<Supervisor::News> Supervisor::hear_health(Watched& its, const CheckResult& result,
-                                                        Time now) {
-  const Supervision& terms = *its.run.task->supervision;
+std::optional<Supervisor::News> Supervisor::on_health_check(Watched& watched,
+                                                            const CheckResult& result, Time now) {
+  const Supervision& supervision = *watched.run.task->supervision;
   const bool healthy = result.healthy();
   if (healthy) {
-    its.was_healthy = true;
-    its.failures = 0;
-    if (its.known.healthy.value_or(false)) return std::nullopt;
+    watched.was_healthy = true;
+    watched.failures = 0;
+    if (watched.known.healthy.value_or(false)) return std::nullopt;
   } else {
-    if (!its.was_healthy && now - its.since < terms.health_grace) return std::nullopt;
-    ++its.failures;
+    if (!watched.was_healthy && now - watched.since < supervision.health_grace) return std::nullopt;
+    ++watched.failures;
   }
-  const bool hopeless = !healthy && its.failures >= terms.failures_max;
-  if (its.unacknowledged >= kUnacknowledgedMax && !hopeless) return std::nullopt;
-  its.known.healthy = healthy;
-  return News{StatusReason::TaskHealthCheckStatusUpdated, make_ref(its.known), hopeless};
+  const bool hopeless = !healthy && watched.failures >= supervision.failures_max;
+  if (watched.unacknowledged >= kUnacknowledgedMax && !hopeless) return std::nullopt;
+  watched.known.healthy = healthy;
+  return News{StatusReason::TaskHealthCheckStatusUpdated, make_ref(watched.known), hopeless};
 }
 
-Ref<StatusDetails> details_of(const Supervision& terms, std::optional<bool> healthy) {
-  const StatusDetails details{.healthy = healthy, .check = {.kind = terms.status.kind}};
+Ref<StatusDetails> details_of(const Supervision& supervision, std::optional<bool> healthy) {
+  const StatusDetails details{.healthy = healthy, .check = {.kind = supervision.status.kind}};
   return details == StatusDetails() ? nullptr : make_ref(details);
 }
 

@@ -79,8 +79,8 @@ class Supervisor {
   };
 
   void arm(Task task, CheckPurpose purpose, Time at, Outbox& out) const;
-  static std::optional<News> hear_status(Watched& its, const CheckResult& result);
-  static std::optional<News> hear_health(Watched& its, const CheckResult& result, Time now);
+  static std::optional<News> on_status_check(Watched& watched, const CheckResult& result);
+  static std::optional<News> on_health_check(Watched& watched, const CheckResult& result, Time now);
 
   Alarms alarms_;
   std::map<Task, Watched> watched_;
@@ -88,7 +88,7 @@ class Supervisor {
 
 // Returns the status details for the first and the last update of a supervised task, or null if
 // there are no details to report.
-[[nodiscard]] Ref<StatusDetails> details_of(const Supervision& terms,
+[[nodiscard]] Ref<StatusDetails> details_of(const Supervision& supervision,
                                             std::optional<bool> healthy = {});
 
 }  // namespace meseta

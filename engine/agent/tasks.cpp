@@ -15,12 +15,12 @@ namespace {
 
 // Adjusts a terminal status with causes that only the agent knows: a drain, a failed health check
 // or an expired deadline.
-void explain(const HostedTask& task, TaskStatus& status) {
+void add_end_cause(const HostedTask& task, TaskStatus& status) {
   if (task.drained && status.state == TaskState::Killed)
     status.reason = StatusReason::AgentDraining;
-  const Ref<Supervision>& terms = task.info->supervision;
-  if (!terms || has_custom_executor(task) || status.source != StatusSource::Executor) return;
-  status.details = details_of(*terms, task.unhealthy ? std::optional(false) : std::nullopt);
+  const Ref<Supervision>& supervision = task.info->supervision;
+  if (!supervision || has_custom_executor(task) || status.source != StatusSource::Executor) return;
+  status.details = details_of(*supervision, task.unhealthy ? std::optional(false) : std::nullopt);
   if (!task.overdue || status.state != TaskState::Killed) return;
   status.state = TaskState::Failed;
   status.reason = StatusReason::MaxCompletionTimeReached;
@@ -28,7 +28,7 @@ void explain(const HostedTask& task, TaskStatus& status) {
 
 // If a drain has killed the task and will mark the agent as gone, changes the state to
 // TASK_GONE_BY_OPERATOR. Only partition-aware frameworks understand this state.
-void explain_departure(const State& a, const HostedTask& task, TaskStatus& status) {
+void mark_gone_if_drained(const State& a, const HostedTask& task, TaskStatus& status) {
   if (!task.drained || status.state != TaskState::Killed || !a.drain || !a.drain->mark_gone) return;
   const Ref<FrameworkInfo> owner = a.owners.find(task.framework);
   if (owner && owner->partition_aware) status.state = TaskState::GoneByOperator;
@@ -132,8 +132,8 @@ void kill_task(State& a, Slot slot, std::optional<Duration> grace, const Turn& t
                       .state = TaskState::Killed,
                       .reason = task.drained ? StatusReason::AgentDraining
                                              : StatusReason::TaskKilledDuringLaunch};
-    explain_departure(a, task, status);
-    if (a.victims) explain_victim(a, slot, status);
+    mark_gone_if_drained(a, task, status);
+    if (a.victims) add_preemption_cause(a, slot, status);
     report_status(a, slot, std::move(status), turn);
     return kill_group(a, slot, turn);
   }
@@ -176,9 +176,9 @@ void end_task(State& a, Slot slot, TaskStatus status, const Turn& turn) {
     forget_task(a, slot, turn);
     return register_if_empty(a, turn);
   }
-  explain(task, status);
-  explain_departure(a, task, status);
-  if (a.victims) explain_victim(a, slot, status);
+  add_end_cause(task, status);
+  mark_gone_if_drained(a, task, status);
+  if (a.victims) add_preemption_cause(a, slot, status);
   const bool succeeded = status.state == TaskState::Finished;
   const Ref<TaskInfo> info = task.info;
   report_status(a, slot, std::move(status), turn);

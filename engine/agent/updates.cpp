@@ -72,7 +72,7 @@ void report_status(State& a, Slot slot, TaskStatus status, const Turn& turn) {
 }
 
 bool reports_transitions(const State& a, FrameworkId framework) {
-  return a.options.reports_transitions || is_among(a.options.externals, framework);
+  return a.options.reports_transitions || is_external_framework(a.options.externals, framework);
 }
 
 void report_transition(State& a, Slot slot, TaskState state, const Turn& turn) {
@@ -94,7 +94,8 @@ void queue_status(State& a, Slot slot, TaskStatus status, std::uint64_t ordinal,
   a.custom_executors.acknowledge(task.framework, *task.info, status.details, turn.out);
   const auto pushed = a.updates.push(task.stream, slot, std::move(status), ordinal, turn.now);
   task.stream = pushed.stream;
-  if (is_among(a.options.externals, task.framework)) a.updates.stretch(task.stream, turn.now);
+  if (is_external_framework(a.options.externals, task.framework))
+    a.updates.use_long_retries(task.stream, turn.now);
   if (!pushed.send) return;
   send_head(a, pushed.stream, turn);
   arm_retry(a, turn);

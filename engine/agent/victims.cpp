@@ -13,14 +13,14 @@ namespace {
 
 // Limits the grace period of the other tasks in a victim's group. If the master's kill for such a
 // task is lost, the agent does not know the master's limit.
-constexpr Duration kFellowGraceMax = minutes(10);
+constexpr Duration kGroupGraceMax = minutes(10);
 
 void mark_victim(State& a, Slot slot, const Ref<PreemptionCause>& cause, const Turn& turn) {
   a.victims->hosted[slot].cause = cause;
   const HostedTask& task = a.tasks[slot];
   if (task.phase == Phase::Ended) return release_victim(a, slot, turn);
   if (has_custom_executor(task))
-    turn.arm(AlarmKind::Victim, slot, turn.now + cause->grace + kVictimPatience);
+    turn.arm(AlarmKind::Victim, slot, turn.now + cause->grace + kVictimExtraGrace);
   if (!task.checkpoint) return;
   a.journal.save(slot,
                  TaskAccepted{task.framework, task.info, {}, a.owners.find(task.framework), cause},
@@ -29,18 +29,18 @@ void mark_victim(State& a, Slot slot, const Ref<PreemptionCause>& cause, const T
 
 // Marks the other tasks in the victim's group as victims too. This is needed because the end of one
 // task can end the whole group before the master's other kills arrive.
-void mark_fellows(State& a, const HostedTask& victim, const PreemptionCause& cause,
-                  const Turn& turn) {
+void mark_group_victims(State& a, const HostedTask& victim, const PreemptionCause& cause,
+                        const Turn& turn) {
   for (const Text& name : victim.info->group->tasks) {
     const Slot slot = a.tasks.find(victim.framework, name);
     if (slot == kNoSlot || a.victims->hosted.contains(slot)) continue;
     const HostedTask& task = a.tasks[slot];
     if (task.killed || task.phase == Phase::Ended || !(task.info->group == victim.info->group))
       continue;
-    PreemptionCause its = cause;
-    its.grace = std::min(task.info->kill_grace, std::max(cause.grace, kFellowGraceMax));
-    its.group = Text();
-    mark_victim(a, slot, make_ref(std::move(its)), turn);
+    PreemptionCause member_cause = cause;
+    member_cause.grace = std::min(task.info->kill_grace, std::max(cause.grace, kGroupGraceMax));
+    member_cause.group = Text();
+    mark_victim(a, slot, make_ref(std::move(member_cause)), turn);
   }
 }
 
@@ -62,7 +62,7 @@ void preempt_task(State& a, Slot slot, const Ref<PreemptionCause>& cause, const 
   const auto known = a.victims->hosted.find(slot);
   if (known == a.victims->hosted.end() || !(*known->second.cause == *cause)) {
     mark_victim(a, slot, cause, turn);
-    if (task.info->group) mark_fellows(a, task, *cause, turn);
+    if (task.info->group) mark_group_victims(a, task, *cause, turn);
     // If the task is already being killed, kill it again, because the earlier kill may have a
     // longer grace period.
     if (task.killed && task.phase == Phase::Launched && !has_custom_executor(task))
@@ -77,7 +77,7 @@ void recover_victim(State& a, Slot slot, const Ref<PreemptionCause>& cause, cons
   if (is_terminal(a.tasks[slot].state)) return release_victim(a, slot, turn);
   if (!has_custom_executor(a.tasks[slot])) return;
   turn.arm(AlarmKind::Victim, slot,
-           turn.now + a.options.executor_reregistration_timeout + cause->grace + kVictimPatience);
+           turn.now + a.options.executor_reregistration_timeout + cause->grace + kVictimExtraGrace);
 }
 
 void on_victim_alarm(State& a, Slot slot, const Turn& turn) {
@@ -85,7 +85,7 @@ void on_victim_alarm(State& a, Slot slot, const Turn& turn) {
   const Text& name = task.info->executor->name;
   if (bool& overdue = a.victims->hosted.at(slot).overdue; !overdue) {
     if (shares_executor_with_others(a, task))
-      return turn.arm(AlarmKind::Victim, slot, turn.now + kVictimPatience);
+      return turn.arm(AlarmKind::Victim, slot, turn.now + kVictimExtraGrace);
     overdue = true;
     a.custom_executors.shut_down(ShutdownExecutor{task.framework, a.id, name}, turn.now, turn.out);
     return turn.arm(AlarmKind::Victim, slot, turn.now + a.options.executor_shutdown_grace);
@@ -109,7 +109,7 @@ void release_victim(State& a, Slot slot, const Turn& turn) {
                       task.info->resources->scalars(), turn.now);
 }
 
-void explain_victim(const State& a, Slot slot, TaskStatus& end) {
+void add_preemption_cause(const State& a, Slot slot, TaskStatus& end) {
   const auto found = a.victims->hosted.find(slot);
   if (found == a.victims->hosted.end()) return;
   const bool by_itself = end.state == TaskState::Finished || end.state == TaskState::Failed;

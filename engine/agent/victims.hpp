@@ -5,7 +5,8 @@
 // reports that it finished or failed on its own. That exception does not apply to tasks of custom
 // executors, because a program can exit with any status on SIGTERM.
 //
-//     kill --grace period, kVictimPatience--> its executor is shut down --shutdown grace--> killed
+//     kill --grace period, kVictimExtraGrace--> its executor is shut down --shutdown grace-->
+//     killed
 //
 // The executor is not shut down while it also has tasks that are not victims, because these tasks
 // may have a higher priority.
@@ -21,7 +22,7 @@ namespace meseta::agent {
 
 // The extra time, after a victim's grace period, that a custom executor has to kill the task and
 // report its end.
-inline constexpr Duration kVictimPatience = seconds(5);
+inline constexpr Duration kVictimExtraGrace = seconds(5);
 
 struct Victims {
   struct Victim {
@@ -49,7 +50,7 @@ void on_victim_alarm(State& a, Slot slot, const Turn& turn);
 // Kills all victims that are not being killed yet, in case the master's kill was lost.
 void kill_victims(State& a, const Turn& turn);
 void release_victim(State& a, Slot slot, const Turn& turn);
-void explain_victim(const State& a, Slot slot, TaskStatus& end);
+void add_preemption_cause(const State& a, Slot slot, TaskStatus& end);
 [[nodiscard]] std::vector<PreemptedTask> victims_to_report(const State& a);
 
 }  // namespace meseta::agent

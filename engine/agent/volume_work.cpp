@@ -41,7 +41,7 @@ void VolumeWork::add_to(AgentResources& record) const {
   record.outcomes.push_back({.state = OperationState::Unreachable, .converted = set_aside});
 }
 
-bool VolumeWork::changes(const Resources& volumes) const {
+bool VolumeWork::is_changing(const Resources& volumes) const {
   const auto removes = [&](const Removal& one) {
     return share_a_volume(volumes, one.status.converted);
   };

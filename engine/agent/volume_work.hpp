@@ -55,7 +55,7 @@ struct VolumeWork {
   void recover(AgentResources& record, const Resources& given);
   void add_to(AgentResources& record) const;
   // Returns true if data is being created or removed at the location of one of these volumes.
-  [[nodiscard]] bool changes(const Resources& volumes) const;
+  [[nodiscard]] bool is_changing(const Resources& volumes) const;
 };
 
 // Returns the record without its operation outcomes, but with the entries of VolumeWork. This is

@@ -10,7 +10,7 @@ void Admissions::set_total(std::uint32_t agent, const Resources& total) {
 
 void Admissions::forget_agent(std::uint32_t agent) {
   if (agent >= agents_.size()) return;
-  agents_[agent].asked.clear();
+  agents_[agent].evaluated.clear();
   agents_[agent].refused.clear();
 }
 
@@ -27,17 +27,17 @@ void Admissions::drop_client(ClientSlot client) {
   if (!known_.test(client)) return;
   known_.clear(client);
   for (Agent& agent : agents_) {
-    agent.asked.clear(client);
+    agent.evaluated.clear(client);
     agent.refused.clear(client);
   }
 }
 
 const Bits& Admissions::refused(std::uint32_t slot, const AgentFacts& facts) {
   Agent& agent = agents_[slot];
-  if (known_.within(agent.asked)) return agent.refused;
+  if (known_.within(agent.evaluated)) return agent.refused;
   known_.for_each([&](ClientSlot client) {
-    if (agent.asked.test(client)) return;
-    agent.asked.set(client);
+    if (agent.evaluated.test(client)) return;
+    agent.evaluated.set(client);
     const auto& [role, framework] = clients_[client];
     if (!policy_->admits(role, framework, {facts, agent.total})) agent.refused.set(client);
   });

@@ -38,7 +38,7 @@ class Admissions {
  private:
   struct Agent {
     Quantities total;
-    Bits asked;
+    Bits evaluated;
     Bits refused;
   };
   struct Client {

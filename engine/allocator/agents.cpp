@@ -38,7 +38,7 @@ void Allocator::add_agent(AgentId agent, const Resources& total, Time now,
   state.set_total(slot, total);
   state.refresh_idle(slot);
   state.candidates.changed(slot, now);
-  if (state.rations()) state.candidates.all_changed(now);
+  if (state.has_quotas_or_limits()) state.candidates.all_changed(now);
 }
 
 void Allocator::prefetch(AgentId agent) const {
@@ -70,7 +70,7 @@ void Allocator::remove_agent(AgentId agent, Time now) {
   state.candidates.set_idle(slot, false);
   state.demands.touch(slot);
   state.mixed_agents.clear(slot);
-  if (state.rations()) {
+  if (state.has_quotas_or_limits()) {
     state.pool_again(slot);
     // The agent's reservations stop counting for quotas and teams, which may allow offers of other
     // agents.
@@ -129,7 +129,7 @@ void Allocator::update_agent(AgentId agent, const Resources& total, Time now) {
   state.exclusions.set_gpus(slot, total.gpus() > Quantity{});
   state.refresh_idle(slot);
   state.candidates.changed(slot, now);
-  if (state.rations()) state.candidates.all_changed(now);
+  if (state.has_quotas_or_limits()) state.candidates.all_changed(now);
 }
 
 void Allocator::deactivate_agent(AgentId agent) {
@@ -149,7 +149,7 @@ void Allocator::activate_agent(AgentId agent, Time now) {
   state.agents[slot].active = true;
   state.refresh_idle(slot);
   state.candidates.freed(slot, now);
-  if (state.rations()) state.candidates.all_freed(now);
+  if (state.has_quotas_or_limits()) state.candidates.all_freed(now);
   state.ask_agent(slot);
 }
 
@@ -163,7 +163,7 @@ void Allocator::set_agent_full(AgentId agent, bool full, Time now) {
   state.refresh_idle(slot);
   if (full) return;
   state.candidates.freed(slot, now);
-  if (state.rations()) state.candidates.all_freed(now);
+  if (state.has_quotas_or_limits()) state.candidates.all_freed(now);
 }
 
 void Allocator::drop_filters(AgentId agent, Time now) {

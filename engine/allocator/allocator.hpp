@@ -168,7 +168,7 @@ class Allocator : public AllocatorBooks {
 
   // Replaces all teams, and makes an allocation run due immediately. `teams` must pass
   // validate_teams().
-  void set_teams(std::span<const TeamTerms> teams, Time now);
+  void set_teams(std::span<const TeamSettings> teams, Time now);
   // Counts the total resources of an agent that has not reregistered yet against the limit of every
   // team, because any team may be using these resources. This lasts until the agent is added or
   // stop_awaiting() is called.
@@ -209,7 +209,8 @@ class Allocator : public AllocatorBooks {
   // on the agent's least suspect free cards. Otherwise returns `resources` unchanged.
   [[nodiscard]] Resources with_better_cards(AgentId agent, const Resources& resources) const;
 
-  class Rooms;  // The part of the allocator's interface that preemption uses. See rooms.hpp.
+  class PreemptionAccess;  // The part of the allocator's interface that preemption uses. See
+                           // rooms.hpp.
 };
 
 }  // namespace meseta

@@ -12,7 +12,7 @@ Time Candidates::grid_after(Time t) const {
   return Time{(t.ns / interval_.ns + 1) * interval_.ns};
 }
 
-void Candidates::ripen(Time now) {
+void Candidates::promote_waiting(Time now) {
   if (waiting_.empty() || now < waiting_until_) return;
   // Swapping the sets avoids counting their bits again.
   if (ready_.empty()) return std::swap(ready_, waiting_);
@@ -20,7 +20,7 @@ void Candidates::ripen(Time now) {
   waiting_.clear();
 }
 
-void Candidates::at_once(AgentSlot agent) {
+void Candidates::add_ready(AgentSlot agent) {
   ready_.set(agent);
   freed_.clear(agent);
   waiting_.clear(agent);
@@ -33,22 +33,22 @@ void Candidates::all() {
 }
 
 void Candidates::ready(AgentSlot agent) {
-  if (idle_.test(agent)) at_once(agent);
+  if (idle_.test(agent)) add_ready(agent);
 }
 
 void Candidates::changed(AgentSlot agent, Time now) {
   if (!idle_.test(agent)) return;
-  if (batch_) return batched(agent, now);
-  at_once(agent);
+  if (batch_) return add_batched(agent, now);
+  add_ready(agent);
 }
 
 void Candidates::freed(AgentSlot agent, Time now) {
   if (!idle_.test(agent)) return;
-  if (batch_) return batched(agent, now);
+  if (batch_) return add_batched(agent, now);
   from(agent, grid_after(now), now);
 }
 
-void Candidates::batched(AgentSlot agent, Time now) {
+void Candidates::add_batched(AgentSlot agent, Time now) {
   from(agent, grid_after(now), now);
   if (!ready_.test(agent)) freed_.set(agent);
 }
@@ -68,7 +68,7 @@ void Candidates::all_freed(Time now) {
 
 void Candidates::all_from(Time grid, Time now) {
   if (idle_.empty()) return;
-  ripen(now);
+  promote_waiting(now);
   if (grid <= now) return all();
   CHECK(waiting_.empty() || waiting_until_ == grid);
   waiting_until_ = grid;
@@ -77,7 +77,7 @@ void Candidates::all_from(Time grid, Time now) {
 
 void Candidates::from(AgentSlot agent, Time grid, Time now) {
   if (!idle_.test(agent)) return;
-  ripen(now);
+  promote_waiting(now);
   if (ready_.test(agent)) return;
   if (grid <= now) {
     ready_.set(agent);
@@ -114,7 +114,7 @@ std::optional<Time> Candidates::due(AgentSlot agent, Time now) const {
 }
 
 void Candidates::take(Time now, std::vector<AgentSlot>& agents) {
-  ripen(now);
+  promote_waiting(now);
   if (!freed_.empty() && batch_from_ <= now) {
     ready_ |= freed_;
     freed_.clear();

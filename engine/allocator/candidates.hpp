@@ -88,9 +88,9 @@ class Candidates {
   void take(Time now, std::vector<AgentSlot>& agents);
 
  private:
-  void ripen(Time now);
-  void at_once(AgentSlot agent);
-  void batched(AgentSlot agent, Time now);
+  void promote_waiting(Time now);
+  void add_ready(AgentSlot agent);
+  void add_batched(AgentSlot agent, Time now);
 
   Duration interval_;
   std::optional<Duration> batch_;

@@ -17,7 +17,7 @@ bool concerns_others(const Resources& resources, const Text& role) {
 }
 
 // Returns `resources` with the use count of each shared volume set to 1.
-Resources once(const Resources& resources) {
+Resources with_single_use(const Resources& resources) {
   if (resources.shared().empty()) return resources;
   Resources result = resources.non_shared();
   resources.for_each([&](const Resource& resource) {
@@ -54,7 +54,7 @@ void Allocator::State::convert_shared(const Holder& holder, const Resources& fro
   });
   volumes.add(holder.client, holder.agent, to, SharedVolumes::Part::Offered);
   agent.sharing = true;
-  agent.free -= once(from.shared());
+  agent.free -= with_single_use(from.shared());
   agent.free += to.shared();
   refresh_idle(holder.agent);
   if (!to.shared().empty()) candidates.ready(holder.agent);
@@ -67,10 +67,10 @@ void Allocator::convert(FrameworkId framework, const Text& role, AgentId agent,
   State::Agent& record = state.agents[slot];
   const ClientSlot holder = state.client_slot(framework, role);
   const State::Client& client = state.clients[holder];
-  CHECK(bare(from) == bare(to) && to == once(to));
+  CHECK(bare(from) == bare(to) && to == with_single_use(to));
   state.convert_held(holder, from.non_shared().scalars(), to.non_shared().scalars());
-  CHECK(record.total.contains(record.free.non_shared() + once(from)));
-  record.total -= once(from);
+  CHECK(record.total.contains(record.free.non_shared() + with_single_use(from)));
+  record.total -= with_single_use(from);
   record.total += to;
   state.classify(slot);
   state.quotas.discharge(client.quota, from.ordinary());

@@ -70,7 +70,7 @@ Limits Allocator::State::offer_limit(ClientSlot client) const {
   const RoleSlot role = clients[client].quota;
   Limits most = quotas.room(role);
   most.lower(options.max_offer);
-  if (teams.is_limited(client)) most.lower(teams.room(client));
+  if (teams.is_limited(client)) most.lower(teams.remaining(client));
   const Quantities& owed = quotas.headroom();
   if (owed.empty()) return most;
   const Quantities spare = pool - owed;
@@ -102,7 +102,7 @@ std::optional<Resources> Allocator::State::offer(AgentSlot slot, ClientSlot clie
   const Quantities ordinary = all.ordinary();
   const bool exceeds_team = agent.mixed && teams.is_limited(client) && !teams.admits(client, all);
   if (limits.cap(ordinary) == ordinary && !exceeds_team) return all;
-  Resources part = limits.cut(exceeds_team ? teams.cut(client, all) : all);
+  Resources part = limits.cut(exceeds_team ? teams.cut_to_limits(client, all) : all);
   if (large_enough(counting(slot, part), client)) {
     if (filters.refuses(client, slot, part)) return std::nullopt;
     return part;
@@ -150,7 +150,7 @@ void Allocator::State::enroll_in_teams(ClientSlot client) {
   teams.enroll(client, framework.principal, framework.space, held);
 }
 
-void Allocator::set_teams(std::span<const TeamTerms> teams, Time now) {
+void Allocator::set_teams(std::span<const TeamSettings> teams, Time now) {
   State& state = *state_;
   state.advance_to(now);
   state.teams.set(teams);

@@ -11,10 +11,10 @@ namespace meseta {
 
 // If a search rejects more agents than this, it is too slow to repeat for each offer. The search
 // then lists agents for all wanted copies at once.
-constexpr std::uint32_t kPassedOverMax = 64;
+constexpr std::uint32_t kRejectedMax = 64;
 // The index returns agents in no particular memory order. So each agent's data is prefetched this
 // many iterations before the agent is ranked.
-constexpr std::size_t kRankedAhead = 4;
+constexpr std::size_t kRankedPrefetch = 4;
 
 namespace {
 
@@ -90,8 +90,9 @@ bool Allocator::DemandSearch::has_room(AgentSlot agent, const ShapeEntry& shape)
   return free != nullptr && copy_of(*shape.shape, *free, 0).has_value();
 }
 
-Allocator::DemandSearch::Offer Allocator::DemandSearch::cut(AgentSlot slot, const ShapeEntry& shape,
-                                                            std::uint32_t copies_max) {
+Allocator::DemandSearch::Offer Allocator::DemandSearch::cut_offer(AgentSlot slot,
+                                                                  const ShapeEntry& shape,
+                                                                  std::uint32_t copies_max) {
   Offer offer{.agent = slot};
   const Resources* const free = usable(slot, shape);
   if (free == nullptr) return offer;
@@ -125,7 +126,8 @@ Allocator::DemandSearch::Offer Allocator::DemandSearch::cut(AgentSlot slot, cons
 
 Allocator::DemandSearch::Offer Allocator::DemandSearch::on(AgentSlot agent,
                                                            const ShapeEntry& shape) {
-  return cut(agent, shape, spread_ ? 1 : std::min(demand_.due(shape), demand_.offer_copies_max()));
+  return cut_offer(agent, shape,
+                   spread_ ? 1 : std::min(demand_.due(shape), demand_.offer_copies_max()));
 }
 
 std::optional<Time> Allocator::DemandSearch::refused_until(const Offer& offer, Time at) const {
@@ -137,7 +139,7 @@ std::optional<Time> Allocator::DemandSearch::refused_until(const Offer& offer, T
   return until;
 }
 
-bool Allocator::DemandSearch::passes(const Offer& offer) {
+bool Allocator::DemandSearch::is_offerable(const Offer& offer) {
   if (offer.copies == 0) return false;
   const bool held =
       (with_turns_ && state_.turns.next(client_, offer.agent, state_.agents[offer.agent].free)) ||
@@ -149,14 +151,14 @@ bool Allocator::DemandSearch::passes(const Offer& offer) {
 // Returns true if the shape can be offered on the agent, so that the agent needs a rank. To save
 // time, the actual offer is computed only if a limit, a filter or a similar obstacle might prevent
 // it, or if the shape does not plainly fit.
-bool Allocator::DemandSearch::may_pass(AgentSlot agent, const ShapeEntry& shape) {
+bool Allocator::DemandSearch::may_be_offerable(AgentSlot agent, const ShapeEntry& shape) {
   if (!limits_ && !state_.agents[agent].mixed && !state_.turns.any(agent) &&
       !state_.filters.any_of(client_)) {
     const Resources* const free = usable(agent, shape);
     if (free == nullptr) return false;
     if (plainly_fits(*shape.shape, *free)) return true;
   }
-  return passes(on(agent, shape));
+  return is_offerable(on(agent, shape));
 }
 
 // Calls `take(agent)` for each agent that may have enough free capacity for the shape, until a call
@@ -187,11 +189,11 @@ void Allocator::DemandSearch::search_agents(const ShapeEntry& shape, Take&& take
 // Calls `take(offer)` for each agent on which the shape can be offered, until a call returns true.
 template <class Take>
 void Allocator::DemandSearch::search(const ShapeEntry& shape, Take&& take) {
-  passed_over_ = 0;
+  rejected_ = 0;
   search_agents(shape, [&](AgentSlot agent) {
     Offer offer = on(agent, shape);
-    if (passes(offer)) return take(std::move(offer));
-    ++passed_over_;
+    if (is_offerable(offer)) return take(std::move(offer));
+    ++rejected_;
     return false;
   });
 }
@@ -204,7 +206,7 @@ std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::find_agen
   std::optional<Offer> first;
   std::uint32_t copies = 0;
   search(shape, [&](Offer offer) {
-    if (!spread_ && passed_over_ <= kPassedOverMax) {
+    if (!spread_ && rejected_ <= kRejectedMax) {
       first = std::move(offer);
       return true;
     }
@@ -223,8 +225,8 @@ std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::next_list
   for (std::vector<AgentSlot>& agents = shape.agents; !agents.empty(); agents.pop_back()) {
     const auto parts = static_cast<std::uint32_t>(spread_ ? agents.size() : 1);
     const std::uint32_t part = (demand_.due(shape) + parts - 1) / parts;
-    Offer offer = cut(agents.back(), shape, std::min(part, demand_.offer_copies_max()));
-    if (!passes(offer)) continue;
+    Offer offer = cut_offer(agents.back(), shape, std::min(part, demand_.offer_copies_max()));
+    if (!is_offerable(offer)) continue;
     if (spread_) agents.pop_back();
     return offer;
   }
@@ -253,16 +255,16 @@ void Allocator::DemandSearch::add_ranked(RankedAgents& ranked, const ShapeEntry&
 std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::first_ranked(
     RankedAgents& ranked, const ShapeEntry& shape) {
   const auto current = [&](const RankedAgents::Entry& entry) {
-    return entry.free == state_.agents[entry.agent].free && passes(on(entry.agent, shape));
+    return entry.free == state_.agents[entry.agent].free && is_offerable(on(entry.agent, shape));
   };
   if (ranked.first(current) == nullptr) return std::nullopt;
   RankedAgents::Entry best = ranked.pop();
   Offer most = on(best.agent, shape);
   if (const RankedAgents::Entry* const second = ranked.first(current)) {
     for (std::uint32_t copies = 1; copies < most.copies; ++copies) {
-      Offer fewer = cut(best.agent, shape, copies);
+      Offer fewer = cut_offer(best.agent, shape, copies);
       const Rank then = rank_for(shape, best.agent, best.free - fewer.resources);
-      if (then <= second->rank || !passes(fewer)) continue;
+      if (then <= second->rank || !is_offerable(fewer)) continue;
       most = std::move(fewer);
     }
   }
@@ -296,11 +298,11 @@ std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::best_rank
   // Entries are large, so avoid reallocations. The first grant adds one more entry.
   ranked.reserve(agents.size() + 1);
   for (std::size_t i = 0; i < agents.size(); ++i) {
-    if (i + kRankedAhead < agents.size()) {
-      prefetch_lines(&state_.agents[agents[i + kRankedAhead]], sizeof(AgentEntry));
-      state_.exclusions.prefetch_facts(agents[i + kRankedAhead]);
+    if (i + kRankedPrefetch < agents.size()) {
+      prefetch_lines(&state_.agents[agents[i + kRankedPrefetch]], sizeof(AgentEntry));
+      state_.exclusions.prefetch_facts(agents[i + kRankedPrefetch]);
     }
-    if (may_pass(agents[i], shape)) add_ranked(ranked, shape, agents[i], false);
+    if (may_be_offerable(agents[i], shape)) add_ranked(ranked, shape, agents[i], false);
   }
   return first_ranked(ranked, shape);
 }

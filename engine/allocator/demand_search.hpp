@@ -54,9 +54,9 @@ class AllocatorBooks::DemandSearch {
  private:
   void update_index();
   [[nodiscard]] const Resources* usable(AgentSlot slot, const ShapeEntry& shape);
-  [[nodiscard]] Offer cut(AgentSlot agent, const ShapeEntry& shape, std::uint32_t copies_max);
-  [[nodiscard]] bool passes(const Offer& offer);
-  [[nodiscard]] bool may_pass(AgentSlot agent, const ShapeEntry& shape);
+  [[nodiscard]] Offer cut_offer(AgentSlot agent, const ShapeEntry& shape, std::uint32_t copies_max);
+  [[nodiscard]] bool is_offerable(const Offer& offer);
+  [[nodiscard]] bool may_be_offerable(AgentSlot agent, const ShapeEntry& shape);
   template <class Take>
   void search_agents(const ShapeEntry& shape, Take&& take);
   template <class Take>
@@ -78,7 +78,7 @@ class AllocatorBooks::DemandSearch {
   bool spread_;
   bool with_turns_ = true;
   // The number of agents that the latest search examined and rejected.
-  std::uint32_t passed_over_ = 0;
+  std::uint32_t rejected_ = 0;
   // True if a limit, a filter or a recent partial offer has prevented an offer that might otherwise
   // have been possible.
   bool held_back_ = false;

@@ -48,7 +48,7 @@ bool Exclusions::whitelisted(const Text& hostname) const {
   return !whitelist_ || whitelist_->contains(hostname);
 }
 
-std::optional<Exclusion> Exclusions::by_rule(const Terms& terms, const Kind& kind) const {
+std::optional<Exclusion> Exclusions::rule_exclusion(const Terms& terms, const Kind& kind) const {
   if (!kind.whitelisted) return Exclusion::NotWhitelisted;
   if (rules_.filter_gpu_resources && kind.gpus && !terms.capabilities.gpu_resources) {
     return Exclusion::GpuAgent;
@@ -61,8 +61,8 @@ std::optional<Exclusion> Exclusions::by_rule(const Terms& terms, const Kind& kin
 
 bool Exclusions::excludes(ClientSlot client, const Kind& kind) const {
   const Terms& terms = terms_[client];
-  if (by_rule(terms, kind)) return true;
-  return terms.constraints && !asking_.test(client) &&
+  if (rule_exclusion(terms, kind)) return true;
+  return terms.constraints && !host_constrained_.test(client) &&
          terms.constraints->excludes(terms.role, kind.facts);
 }
 
@@ -78,12 +78,12 @@ Slot Exclusions::acquire(Kind kind) {
   const Slot slot = spare_.back();
   spare_.pop_back();
   classes_by_kind_.insert(kind, slot);
-  Class& made = classes_[slot];
-  made.kind = std::move(kind);
-  made.agents = 1;
-  if (!made.kind.whitelisted) return slot;
+  Class& new_class = classes_[slot];
+  new_class.kind = std::move(kind);
+  new_class.agents = 1;
+  if (!new_class.kind.whitelisted) return slot;
   restricted_.for_each([&](ClientSlot client) {
-    if (excludes(client, made.kind)) made.excluded.set(client);
+    if (excludes(client, new_class.kind)) new_class.excluded.set(client);
   });
   return slot;
 }
@@ -101,9 +101,9 @@ void Exclusions::move(AgentSlot slot, Kind kind) {
   kind.facts.hostname = Text();
   const Slot next = acquire(std::move(kind));
   Agent& agent = agents_[slot];
-  if (agent.in != kNoSlot) release(agent.in);
-  agent.in = next;
-  agent.known = 0;
+  if (agent.class_index != kNoSlot) release(agent.class_index);
+  agent.class_index = next;
+  agent.version = 0;
 }
 
 void Exclusions::set_agent(AgentSlot slot, const AgentFacts& facts, bool gpus) {
@@ -115,7 +115,7 @@ void Exclusions::set_agent(AgentSlot slot, const AgentFacts& facts, bool gpus) {
 }
 
 void Exclusions::set_gpus(AgentSlot slot, bool gpus) {
-  const Kind& known = classes_[agents_[slot].in].kind;
+  const Kind& known = classes_[agents_[slot].class_index].kind;
   if (known.gpus == gpus) return;
   Kind kind = known;
   kind.gpus = gpus;
@@ -123,7 +123,7 @@ void Exclusions::set_gpus(AgentSlot slot, bool gpus) {
 }
 
 void Exclusions::remove_agent(AgentSlot slot) {
-  release(agents_[slot].in);
+  release(agents_[slot].class_index);
   agents_[slot] = Agent{};
   by_hostname_.reset();
 }
@@ -132,7 +132,7 @@ std::optional<AgentSlot> Exclusions::only_agent_called(const Text& hostname) {
   if (!by_hostname_) {
     by_hostname_.emplace();
     for (AgentSlot slot = 0; slot < agents_.size(); ++slot) {
-      if (agents_[slot].in == kNoSlot) continue;
+      if (agents_[slot].class_index == kNoSlot) continue;
       const auto [known, fresh] = by_hostname_->insert(agents_[slot].hostname, slot);
       if (!fresh) known->reset();
     }
@@ -142,7 +142,7 @@ std::optional<AgentSlot> Exclusions::only_agent_called(const Text& hostname) {
 }
 
 const AgentFacts& Exclusions::facts(AgentSlot slot) {
-  AgentFacts& shared = classes_[agents_[slot].in].kind.facts;
+  AgentFacts& shared = classes_[agents_[slot].class_index].kind.facts;
   shared.hostname = agents_[slot].hostname;
   return shared;
 }
@@ -155,14 +155,15 @@ bool Exclusions::set_client(ClientSlot client, const Terms& terms) {
   const bool was_restricted = restricted_.test(client);
   const bool is_restricted = restricts(terms);
   if (!was_restricted && !is_restricted) return false;
-  ++terms_set_;
+  ++terms_version_;
   // With constraints on hostnames, the client may have been excluded from single agents. This is
   // not tracked, so assume that the client gains an agent.
-  bool more = asking_.test(client);
-  asking_.clear(client);
+  bool more = host_constrained_.test(client);
+  host_constrained_.clear(client);
   restricted_.clear(client);
   if (is_restricted) restricted_.set(client);
-  if (terms.constraints && terms.constraints->asks_hostname(terms.role)) asking_.set(client);
+  if (terms.constraints && terms.constraints->asks_hostname(terms.role))
+    host_constrained_.set(client);
   for (Class& known : classes_) {
     if (known.agents == 0 || !known.kind.whitelisted) continue;
     if (excludes(client, known.kind)) {
@@ -181,9 +182,9 @@ void Exclusions::drop_client(ClientSlot client) {
   if (client >= terms_.size()) return;
   terms_[client] = Terms{};
   if (!restricted_.test(client)) return;
-  ++terms_set_;
+  ++terms_version_;
   restricted_.clear(client);
-  asking_.clear(client);
+  host_constrained_.clear(client);
   for (Class& known : classes_) known.excluded.clear(client);
 }
 
@@ -197,8 +198,8 @@ std::vector<AgentSlot> Exclusions::set_whitelist(
   }
   std::vector<AgentSlot> admitted;
   for (AgentSlot slot = 0; slot < agents_.size(); ++slot) {
-    if (agents_[slot].in == kNoSlot) continue;
-    Kind kind = classes_[agents_[slot].in].kind;
+    if (agents_[slot].class_index == kNoSlot) continue;
+    Kind kind = classes_[agents_[slot].class_index].kind;
     const bool now = whitelisted(agents_[slot].hostname);
     if (kind.whitelisted == now) continue;
     kind.whitelisted = now;
@@ -216,14 +217,14 @@ const Bits& Exclusions::excluded(AgentSlot slot) {
 
 const Bits& Exclusions::excluded_by_terms(AgentSlot slot) {
   Agent& agent = agents_[slot];
-  const Class& known = classes_[agent.in];
+  const Class& known = classes_[agent.class_index];
   if (!known.kind.whitelisted) return clients_;
-  if (asking_.empty()) return known.excluded;
-  if (agent.known == terms_set_) return agent.excluded;
-  agent.known = terms_set_;
+  if (host_constrained_.empty()) return known.excluded;
+  if (agent.version == terms_version_) return agent.excluded;
+  agent.version = terms_version_;
   agent.excluded = known.excluded;
   const AgentFacts& about = facts(slot);
-  asking_.for_each([&](ClientSlot client) {
+  host_constrained_.for_each([&](ClientSlot client) {
     const Terms& terms = terms_[client];
     if (terms.constraints->excludes(terms.role, about)) agent.excluded.set(client);
   });
@@ -234,7 +235,8 @@ std::optional<Exclusion> Exclusions::why(ClientSlot client, AgentSlot slot) {
   if (client >= terms_.size() || !clients_.test(client)) return std::nullopt;
   const Terms& terms = terms_[client];
   const AgentFacts& about = facts(slot);
-  if (const auto rule = by_rule(terms, classes_[agents_[slot].in].kind)) return rule;
+  if (const auto rule = rule_exclusion(terms, classes_[agents_[slot].class_index].kind))
+    return rule;
   if (terms.constraints && terms.constraints->excludes(terms.role, about))
     return Exclusion::Constraints;
   if (admissions_.any() && admissions_.refused(slot, about).test(client)) return Exclusion::Policy;

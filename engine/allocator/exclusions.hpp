@@ -88,7 +88,7 @@ class Exclusions {
 
   // Returns a number that identifies the agent's class, which is the group of agents with equal
   // properties.
-  [[nodiscard]] Slot class_of(AgentSlot agent) const { return agents_[agent].in; }
+  [[nodiscard]] Slot class_of(AgentSlot agent) const { return agents_[agent].class_index; }
 
   // Returns the reason why the client is excluded from the agent, or no value if it is not
   // excluded. If several reasons apply, returns the first in the order of the enum Exclusion.
@@ -116,9 +116,9 @@ class Exclusions {
     Bits excluded;
   };
   struct Agent {
-    Slot in = kNoSlot;  // The index of the agent's class in `classes_`.
+    Slot class_index = kNoSlot;  // The index of the agent's class in `classes_`.
     Text hostname;
-    std::uint64_t known = 0;  // The value of `terms_set_` for which `excluded` was computed.
+    std::uint64_t version = 0;  // The value of `terms_version_` for which `excluded` was computed.
     // All clients that their terms exclude from this agent, including by constraints on hostnames.
     Bits excluded;
   };
@@ -129,7 +129,7 @@ class Exclusions {
   Slot acquire(Kind kind);
   void release(Slot slot);
   void move(AgentSlot agent, Kind kind);
-  [[nodiscard]] std::optional<Exclusion> by_rule(const Terms& terms, const Kind& kind) const;
+  [[nodiscard]] std::optional<Exclusion> rule_exclusion(const Terms& terms, const Kind& kind) const;
   // Returns true if the client is excluded from all agents of a class with these properties.
   [[nodiscard]] bool excludes(ClientSlot client, const Kind& kind) const;
 
@@ -144,10 +144,10 @@ class Exclusions {
   Lookup<Kind, Slot, Hash> classes_by_kind_;
   std::vector<Terms> terms_;  // The terms of each client, by client slot.
   Bits clients_;
-  Bits restricted_;  // The clients whose terms could exclude them from some agent.
-  Bits asking_;      // The clients in `restricted_` that have constraints on hostnames.
+  Bits restricted_;        // The clients whose terms could exclude them from some agent.
+  Bits host_constrained_;  // The clients in `restricted_` that have constraints on hostnames.
   // A version number that increases with each change of terms that can affect exclusions.
-  std::uint64_t terms_set_ = 1;
+  std::uint64_t terms_version_ = 1;
   Admissions admissions_;
   // The storage for the result of excluded() when an allocation policy decides on admissions.
   Bits excluded_;

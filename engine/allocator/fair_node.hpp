@@ -32,7 +32,7 @@ struct FairNode {
   // The index in `by_name` of the most recently added child. This is only a hint, because removing
   // a child does not update it.
   std::uint32_t latest = 0;
-  // The value of FairOrder::totals_set_ when `order` was last sorted. 0 if `order` was never
+  // The value of FairOrder::totals_version_ when `order` was last sorted. 0 if `order` was never
   // sorted.
   std::uint64_t ordered_for = 0;
   bool blocked = false;  // True if the node is a leaf whose client is blocked.
@@ -43,7 +43,8 @@ struct FairNode {
   // The children that have active clients, in the order in which they are served. Read this through
   // FairOrder::order_of(), which sorts it if needed.
   std::vector<FairIndex> order;
-  std::uint64_t scanned_for = 0;  // The value of FairOrder::totals_set_ to which `scans` refers.
+  std::uint64_t scanned_for =
+      0;  // The value of FairOrder::totals_version_ to which `scans` refers.
   // How often the first child was found by a linear scan, without sorting `order`, since the
   // cluster's totals last changed.
   std::uint32_t scans = 0;

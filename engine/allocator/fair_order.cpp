@@ -40,7 +40,7 @@ Quantities ShareTotals::counted() const {
 
 FairOrder::FairOrder(const std::vector<RoleWeight>& weights, std::vector<ResourceName> excluded,
                      PolicyInForce* policy)
-    : parts_(std::move(excluded)),
+    : share_totals_(std::move(excluded)),
       nodes_(1),
       keys_(1),
       held_(1),
@@ -48,7 +48,7 @@ FairOrder::FairOrder(const std::vector<RoleWeight>& weights, std::vector<Resourc
   for (const RoleWeight& weight : weights) set_weight(weight.role, weight.weight_milli);
 }
 
-FairOrder::Index FairOrder::make(Index parent, Text name, FrameworkId framework) {
+FairOrder::Index FairOrder::make_node(Index parent, Text name, FrameworkId framework) {
   Index index;
   if (spare_.empty()) {
     index = static_cast<Index>(nodes_.size());
@@ -108,10 +108,10 @@ void FairOrder::rank(Index index) {
   if (first != last) gap = std::min(gap, kRankStep);
   keys_[index].rank = last ? low + gap : high - gap;
   siblings.insert(at, index);
-  if (gap == 0) rank_anew(parent);
+  if (gap == 0) renumber_ranks(parent);
 }
 
-void FairOrder::rank_anew(const Node& parent) {
+void FairOrder::renumber_ranks(const Node& parent) {
   std::uint64_t rank = kRankMiddle - parent.by_name.size() / 2 * kRankStep;
   for (const Index i : parent.by_name) keys_[i].rank = rank += kRankStep;
 }
@@ -138,16 +138,16 @@ void FairOrder::unlink(Index index) {
 FairOrder::Index FairOrder::role_node(const Text& role) {
   if (role.empty()) return kRoot;
   if (const Index* const found = roles_.find(role)) return *found;
-  const Index index = make(role_node(Text(parent(role.view()))), role);
+  const Index index = make_node(role_node(Text(parent(role.view()))), role);
   roles_.insert(role, index);
   keys_[index].share.weight_milli = weight_of(nodes_[index]);
   return index;
 }
 
-FairOrder::Index FairOrder::own_of_role(const Text& role) {
+FairOrder::Index FairOrder::frameworks_node(const Text& role) {
   const Index above = role_node(role);
   if (nodes_[above].own == kNoSlot) {
-    const Index own = make(above, Text(role.str() + "/."));
+    const Index own = make_node(above, Text(role.str() + "/."));
     nodes_[above].own = own;
   }
   return nodes_[above].own;
@@ -159,7 +159,7 @@ std::int64_t FairOrder::weight_of(const Node& node) const {
 }
 
 void FairOrder::add(ClientSlot client, const Text& role, const Text& name, FrameworkId framework) {
-  const Index leaf = make(own_of_role(role), name, framework);
+  const Index leaf = make_node(frameworks_node(role), name, framework);
   nodes_[leaf].client = client;
   if (leaves_.size() <= client) leaves_.resize(client + 1, kNoSlot);
   leaves_[client] = leaf;
@@ -170,7 +170,7 @@ void FairOrder::rename(ClientSlot client, const Text& name) {
   if (policy_ == nullptr) return;
   names_.resize(leaves_.size());
   names_[client] = name;
-  mark(leaves_[client]);
+  mark_dirty(leaves_[client]);
 }
 
 void FairOrder::remove(ClientSlot client) {
@@ -198,11 +198,11 @@ void FairOrder::list(Index index) {
   std::vector<Index>& order = nodes_[parent].order;
   order.push_back(index);
   if (order.size() == 1) return;
-  mark(index);
+  mark_dirty(index);
   if (order.size() > 2) return;
   // The first node had no siblings in the order before this call, so its key was not kept up to
   // date.
-  mark(order.front());
+  mark_dirty(order.front());
   recount(order.front());
 }
 
@@ -233,7 +233,7 @@ void FairOrder::set_blocked(ClientSlot client, bool blocked) {
     } else {
       held_[i] += holdings;
     }
-    mark(i);
+    mark_dirty(i);
   }
 }
 
@@ -241,9 +241,9 @@ bool FairOrder::blocked(ClientSlot client) const { return nodes_[leaves_[client]
 
 // Records that the node's share or latest grant has changed, so that refresh() updates the node's
 // position in the order.
-void FairOrder::mark(Index index) {
+void FairOrder::mark_dirty(Index index) {
   const Node& node = nodes_[index];
-  if (keys_[index].dirty || alone(node) || !settled(nodes_[node.parent])) return;
+  if (keys_[index].dirty || needs_no_order(node) || !is_order_current(nodes_[node.parent])) return;
   keys_[index].dirty = true;
   dirty_.push_back(index);
 }
@@ -252,7 +252,7 @@ void FairOrder::grant(ClientSlot client, const Quantities& scalars) {
   ++grants_;
   for (Index i = leaves_[client]; i != kRoot; i = nodes_[i].parent) {
     keys_[i].granted = grants_;
-    mark(i);
+    mark_dirty(i);
   }
   charge(client, scalars);
 }
@@ -265,7 +265,7 @@ void FairOrder::change_held(ClientSlot client, Change&& change) {
   const Index end = nodes_[leaf].blocked ? nodes_[leaf].parent : kRoot;
   for (Index i = leaf; i != end; i = nodes_[i].parent) {
     change(held_[i]);
-    mark(i);
+    mark_dirty(i);
   }
 }
 
@@ -284,7 +284,7 @@ std::uint32_t FairOrder::role_of(ClientSlot client) const { return nodes_[leaves
 
 void FairOrder::set_totals(const Quantities& totals) {
   totals_ = totals;
-  ++totals_set_;
+  ++totals_version_;
 }
 
 void FairOrder::set_weight(const Text& role, std::int64_t weight_milli) {
@@ -293,7 +293,7 @@ void FairOrder::set_weight(const Text& role, std::int64_t weight_milli) {
   const Index* const index = roles_.find(role);
   if (index == nullptr) return;
   keys_[*index].share.weight_milli = weight_milli;
-  mark(*index);
+  mark_dirty(*index);
 }
 
 // A shared volume counts for each client that holds it, and once for each role above.
@@ -306,7 +306,7 @@ void FairOrder::change_shared(ClientSlot client, std::uint32_t volume, Counts&& 
   const Index leaf = leaves_[client];
   const auto apply = [&](Index i) {
     change(held_[i]);
-    mark(i);
+    mark_dirty(i);
   };
   apply(leaf);
   if (nodes_[leaf].blocked) return;

@@ -76,8 +76,8 @@ class FairOrder final : public ClientOrder {
   void set_totals(const Quantities& totals) override;
   void set_weight(const Text& role, std::int64_t weight_milli) override;
   [[nodiscard]] DominantShare dominant(const Quantities& held) override {
-    update_parts();
-    return parts_.dominant(held);
+    update_share_totals();
+    return share_totals_.dominant(held);
   }
   [[nodiscard]] std::uint32_t role_of(ClientSlot client) const override;
   void begin_run() override {}
@@ -90,13 +90,13 @@ class FairOrder final : public ClientOrder {
   using Node = FairNode;
   using Key = FairKey;
 
-  Index make(Index parent, Text name, FrameworkId framework = {});
+  Index make_node(Index parent, Text name, FrameworkId framework = {});
   void rank(Index index);
-  void rank_anew(const Node& parent);
+  void renumber_ranks(const Node& parent);
   void unlink(Index index);
-  Index own_of_role(const Text& role);
+  Index frameworks_node(const Text& role);
   Index role_node(const Text& role);
-  void mark(Index index);
+  void mark_dirty(Index index);
   void list(Index index);
   void unlist(Index index);
   void recount(Index index);
@@ -104,9 +104,11 @@ class FairOrder final : public ClientOrder {
   void change_held(ClientSlot client, Change&& change);
   template <class Counts, class Change>
   void change_shared(ClientSlot client, std::uint32_t volume, Counts&& counts, Change&& change);
-  [[nodiscard]] bool alone(const Node& node) const;
-  [[nodiscard]] bool settled(const Node& parent) const { return parent.ordered_for == totals_set_; }
-  void update_parts();
+  [[nodiscard]] bool needs_no_order(const Node& node) const;
+  [[nodiscard]] bool is_order_current(const Node& parent) const {
+    return parent.ordered_for == totals_version_;
+  }
+  void update_share_totals();
   void update_key(Index index);
   void update_rank(Index index);
   bool drop_failed_policy();
@@ -127,15 +129,17 @@ class FairOrder final : public ClientOrder {
   [[nodiscard]] std::int64_t weight_of(const Node& node) const;
 
   Quantities totals_;
-  std::uint64_t totals_set_ = 1;  // A version number that increases with each change of `totals_`.
-  // The totals from which shares are computed. update_parts() copies them from `totals_`.
-  ShareTotals parts_;
-  std::uint64_t parts_of_ = 0;  // The value of `totals_set_` when `parts_` was last updated.
+  std::uint64_t totals_version_ =
+      1;  // A version number that increases with each change of `totals_`.
+  // The totals from which shares are computed. update_share_totals() copies them from `totals_`.
+  ShareTotals share_totals_;
+  std::uint64_t share_totals_version_ =
+      0;  // The value of `totals_version_` when `share_totals_` was last updated.
   Lookup<Text, std::int64_t> weights_;
   Lookup<Text, Index> roles_;
   std::vector<Node> nodes_;
   // The sort key of each node. A key's share is up to date only if the node has active siblings and
-  // settled() is true for its parent.
+  // is_order_current() is true for its parent.
   std::vector<Key> keys_;
   // The resources that each node holds. The sums of inner nodes do not include blocked clients.
   std::vector<Quantities> held_;
@@ -154,8 +158,9 @@ class FairOrder final : public ClientOrder {
   std::size_t rank_keys_ = 1;
   // The current framework name of each client, by client slot. Used only with a policy.
   std::vector<Text> names_;
-  // The totals in `parts_`, in the form that is passed to `policy_`. Used only with a policy.
-  Quantities counted_;
+  // The totals in `share_totals_`, in the form that is passed to `policy_`. Used only with a
+  // policy.
+  Quantities policy_totals_;
 };
 
 }  // namespace meseta

@@ -36,20 +36,20 @@ std::weak_ordering compare_ratios(const Ratio& a, const Ratio& b) {
 
 // Returns true if the node needs no sorting, because it has no active client or is the only child
 // of its parent that has one.
-bool FairOrder::alone(const Node& node) const {
+bool FairOrder::needs_no_order(const Node& node) const {
   return node.active == 0 || nodes_[node.parent].order.size() <= 1;
 }
 
-void FairOrder::update_parts() {
-  if (parts_of_ == totals_set_) return;
-  parts_of_ = totals_set_;
-  parts_.set(totals_);
-  if (policy_ != nullptr) counted_ = parts_.counted();
+void FairOrder::update_share_totals() {
+  if (share_totals_version_ == totals_version_) return;
+  share_totals_version_ = totals_version_;
+  share_totals_.set(totals_);
+  if (policy_ != nullptr) policy_totals_ = share_totals_.counted();
 }
 
 void FairOrder::update_key(Index index) {
   Key& key = keys_[index];
-  const DominantShare dominant = parts_.dominant(held_[index]);
+  const DominantShare dominant = share_totals_.dominant(held_[index]);
   key.share.part = dominant.part;
   key.share.whole = dominant.whole;
   if (policy_ != nullptr) update_rank(index);
@@ -64,7 +64,7 @@ void FairOrder::update_rank(Index index) {
                             .framework = leaf ? &names_[node.client] : nullptr,
                             .weight_milli = share.weight_milli,
                             .held = held_[index],
-                            .cluster = counted_,
+                            .cluster = policy_totals_,
                             .share = {share.part, share.whole, share.weight_milli}});
   for (std::size_t key = rank_keys_; key < Rank::kKeys; ++key) {
     if (ranks_[index].keys[key].part != 0) rank_keys_ = key + 1;
@@ -114,11 +114,11 @@ void FairOrder::sort(Node& parent) {
 // the cluster's totals have changed, first recomputes the children's shares.
 const std::vector<FairOrder::Index>& FairOrder::order_of(Index index) {
   Node& parent = nodes_[index];
-  if (settled(parent)) return parent.order;
+  if (is_order_current(parent)) return parent.order;
   const bool first = parent.ordered_for == 0;
-  parent.ordered_for = totals_set_;
+  parent.ordered_for = totals_version_;
   if (parent.order.size() <= 1) return parent.order;
-  update_parts();
+  update_share_totals();
   if (first) list_by_name(parent);
   bool sorted = true;
   Index last = parent.order.front();
@@ -139,7 +139,7 @@ const std::vector<FairOrder::Index>& FairOrder::order_of(Index index) {
 bool FairOrder::drop_failed_policy() {
   if (policy_ == nullptr || policy_->decisions().rank_client) return false;
   policy_ = nullptr;
-  ++totals_set_;
+  ++totals_version_;
   return true;
 }
 
@@ -151,7 +151,7 @@ void FairOrder::refresh() {
 void FairOrder::move_dirty() {
   std::erase_if(dirty_, [&](Index i) {
     const Node& node = nodes_[i];
-    keys_[i].dirty = !alone(node) && settled(nodes_[node.parent]);
+    keys_[i].dirty = !needs_no_order(node) && is_order_current(nodes_[node.parent]);
     if (!keys_[i].dirty) return true;
     ++nodes_[node.parent].moving;
     update_key(i);
@@ -186,8 +186,8 @@ bool FairOrder::precedes(Index a, Index b) {
   }
   // Sorting all siblings here means that the policy is called only once for each sibling.
   if (policy_ != nullptr) order_of(nodes_[a].parent);
-  if (settled(nodes_[nodes_[a].parent])) return before(a, b);
-  update_parts();
+  if (is_order_current(nodes_[nodes_[a].parent])) return before(a, b);
+  update_share_totals();
   update_key(a);
   update_key(b);
   return before(a, b);
@@ -198,7 +198,7 @@ bool FairOrder::precedes(Index a, Index b) {
 // with the same weight that holds more of this resource must have a larger share, so its share is
 // not computed.
 FairOrder::Index FairOrder::least_child(const Node& parent, const Bits& eligible) {
-  update_parts();
+  update_share_totals();
   Index best = kNoSlot;
   std::optional<KnownName> dominant;
   for (const Index i : parent.order) {
@@ -214,7 +214,7 @@ FairOrder::Index FairOrder::least_child(const Node& parent, const Bits& eligible
     update_key(i);
     if (best != kNoSlot && !before(i, best)) continue;
     best = i;
-    dominant = parts_.name_of(key.share, held_[i]);
+    dominant = share_totals_.name_of(key.share, held_[i]);
   }
   return best;
 }
@@ -226,8 +226,8 @@ ClientSlot FairOrder::first_below(Index index, const Bits& eligible) {
     return eligible.test(client) ? client : kNoSlot;
   };
   Node& parent = nodes_[index];
-  if (!settled(parent) && parent.order.size() > 1 && policy_ == nullptr) {
-    if (std::exchange(parent.scanned_for, totals_set_) != totals_set_) parent.scans = 0;
+  if (!is_order_current(parent) && parent.order.size() > 1 && policy_ == nullptr) {
+    if (std::exchange(parent.scanned_for, totals_version_) != totals_version_) parent.scans = 0;
     if (++parent.scans <= kScansMax) {
       const Index child = least_child(parent, eligible);
       if (child == kNoSlot) return kNoSlot;

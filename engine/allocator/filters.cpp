@@ -16,7 +16,7 @@ constexpr std::uint8_t kListedMax = 8;
 constexpr std::size_t kCrowdMin = 4;
 
 // A Crowd's vector is shrunk when its capacity is more than this many times its size.
-constexpr std::size_t kRoom = 4;
+constexpr std::size_t kShrinkFactor = 4;
 
 }  // namespace
 
@@ -36,7 +36,7 @@ constexpr std::size_t kRoom = 4;
 
 // Creates a filter and adds it to the client's list as the newest. The caller must still add the
 // filter to its agent.
-inline Filters::Index Filters::enlist(ClientSlot client, Time end) {
+inline Filters::Index Filters::allocate(ClientSlot client, Time end) {
   const Index index = spare_;
   Filter& filter = filters_[index];
   spare_ = filter.next;
@@ -45,15 +45,15 @@ inline Filters::Index Filters::enlist(ClientSlot client, Time end) {
   filter.newer = kNone;
   filter.older = std::exchange(newest_[client], index);
   if (filter.older != kNone) filters_[filter.older].newer = index;
-  filter.turn = kNone;
-  if (filter.older == kNone || ends_[filter.older] != end) push_turn(index);
+  filter.heap_index = kNone;
+  if (filter.older == kNone || ends_[filter.older] != end) heap_push(index);
   return index;
 }
 
 const Resources& Filters::add(ClientSlot client, AgentSlot agent, const Resources& refused,
                               Time end, const Resources& free, bool whole) {
   if (spare_ == kNone || agents_.size() <= agent || newest_.size() <= client) grow(client, agent);
-  const Index index = enlist(client, end);
+  const Index index = allocate(client, end);
   Filter& filter = filters_[index];
   filter.agent = agent;
   ++count_;
@@ -71,12 +71,12 @@ const Resources& Filters::add(ClientSlot client, AgentSlot agent, const Resource
 [[gnu::noinline]] void Filters::add_to_crowd(Index index, const Resources& free, bool whole) {
   Filter& filter = filters_[index];
   Agent& record = agents_[filter.agent];
-  if (!record.crowded) gather(record);
+  if (!record.crowded) list_to_crowd(record);
   Crowd& crowd = crowds_[record.first];
   filter.next = static_cast<Index>(crowd.members.size());
   join(crowd, {filter.client, index});
-  if (!whole || crowd.known_for != free) {
-    record.known = false;
+  if (!whole || crowd.cached_for != free) {
+    record.cache_valid = false;
   } else if (refusals_[filter.refused].contains(free)) {
     crowd.refusing.set(filter.client);
   }
@@ -90,14 +90,14 @@ std::uint64_t Filters::count(ClientSlot client) const {
 }
 
 void Filters::remove(Index index) {
-  leave_client(index);
-  leave_agent(index);
-  retire(index);
+  unlink_from_client(index);
+  unlink_from_agent(index);
+  release(index);
 }
 
 // Marks the filter's record as unused. The filter must already be unlinked from its client and its
 // agent.
-void Filters::retire(Index index) {
+void Filters::release(Index index) {
   refusals_.release(filters_[index].refused);
   filters_[index].next = std::exchange(spare_, index);
   --count_;
@@ -105,13 +105,13 @@ void Filters::retire(Index index) {
 
 // Unlinks the filter from its client's list. If the filter is in the heap of end times, the next
 // filter with the same end time replaces it there.
-void Filters::leave_client(Index index) {
+void Filters::unlink_from_client(Index index) {
   const Filter& filter = filters_[index];
-  if (filter.turn != kNone) {
-    if (filter.newer != kNone && filters_[filter.newer].turn == kNone) {
-      put(filter.turn, filter.newer);
+  if (filter.heap_index != kNone) {
+    if (filter.newer != kNone && filters_[filter.newer].heap_index == kNone) {
+      heap_put(filter.heap_index, filter.newer);
     } else {
-      erase_turn(filter.turn);
+      heap_erase(filter.heap_index);
     }
   }
   if (filter.older != kNone) filters_[filter.older].newer = filter.newer;
@@ -122,7 +122,7 @@ void Filters::leave_client(Index index) {
   }
 }
 
-void Filters::leave_agent(Index index) {
+void Filters::unlink_from_agent(Index index) {
   const Filter& filter = filters_[index];
   Agent& agent = agents_[filter.agent];
   if (!agent.crowded) {
@@ -132,23 +132,23 @@ void Filters::leave_agent(Index index) {
     --agent.listed;
     return;
   }
-  leave_crowd(filter, agent);
+  unlink_from_crowd(filter, agent);
 }
 
-[[gnu::noinline]] void Filters::leave_crowd(const Filter& filter, Agent& agent) {
+[[gnu::noinline]] void Filters::unlink_from_crowd(const Filter& filter, Agent& agent) {
   std::vector<Member>& members = crowds_[agent.first].members;
   members[filter.next] = members.back();
   filters_[members[filter.next].filter].next = filter.next;
   members.pop_back();
   if (members.size() < kCrowdMin) {
-    scatter(agent);
-  } else if (members.capacity() > kRoom * members.size()) {
+    crowd_to_list(agent);
+  } else if (members.capacity() > kShrinkFactor * members.size()) {
     members.shrink_to_fit();
   }
 }
 
 // Moves the agent's filters from its linked list into a new Crowd.
-void Filters::gather(Agent& agent) {
+void Filters::list_to_crowd(Agent& agent) {
   Crowd crowd;
   crowd.members.reserve(agent.listed + 1);
   for (Index i = agent.first; i != kNone;) {
@@ -161,7 +161,7 @@ void Filters::gather(Agent& agent) {
 }
 
 // Moves the agent's filters from its Crowd back into a linked list.
-void Filters::scatter(Agent& agent) {
+void Filters::crowd_to_list(Agent& agent) {
   const Index slot = agent.first;
   agent = {};
   for (const Member& member : crowds_[slot].members) {
@@ -181,11 +181,11 @@ void Filters::drop_client(ClientSlot client) {
   for (Index i = std::exchange(newest_[client], kNone); i != kNone;) {
     const Filter& filter = filters_[i];
     const Index older = filter.older;
-    if (filter.turn != kNone) erase_turn(filter.turn);
+    if (filter.heap_index != kNone) heap_erase(filter.heap_index);
     const Agent& agent = agents_[filter.agent];
     if (agent.crowded) crowds_[agent.first].refusing.clear(client);
-    leave_agent(i);
-    retire(i);
+    unlink_from_agent(i);
+    release(i);
     i = older;
   }
 }
@@ -203,51 +203,51 @@ void Filters::recheck_client(ClientSlot client) {
 }
 
 bool Filters::refuses(ClientSlot client, AgentSlot agent, const Resources& offer) const {
-  return any_such(agent, [&](ClientSlot other, Index filter) {
+  return any_filter(agent, [&](ClientSlot other, Index filter) {
     return other == client && refusals_[filters_[filter].refused].contains(offer);
   });
 }
 
 bool Filters::any_of(ClientSlot client, AgentSlot agent) const {
-  return any_such(agent, [&](ClientSlot other, Index) { return other == client; });
+  return any_filter(agent, [&](ClientSlot other, Index) { return other == client; });
 }
 
-void Filters::push_turn(Index index) {
-  const auto turn = static_cast<Index>(turns_.size());
-  turns_.push_back(index);
-  put(turn, index);
+void Filters::heap_push(Index index) {
+  const auto turn = static_cast<Index>(heap_.size());
+  heap_.push_back(index);
+  heap_put(turn, index);
   sift_up(turn);
 }
 
-void Filters::erase_turn(Index turn) {
-  const Index last = turns_.back();
-  turns_.pop_back();
-  if (turn == turns_.size()) return;
-  put(turn, last);
+void Filters::heap_erase(Index turn) {
+  const Index last = heap_.back();
+  heap_.pop_back();
+  if (turn == heap_.size()) return;
+  heap_put(turn, last);
   sift_up(turn);
-  sift_down(filters_[last].turn);
+  sift_down(filters_[last].heap_index);
 }
 
 void Filters::sift_up(Index turn) {
-  const Index index = turns_[turn];
-  while (turn > 0 && ends_[index] < ends_[turns_[(turn - 1) / 2]]) {
-    put(turn, turns_[(turn - 1) / 2]);
+  const Index index = heap_[turn];
+  while (turn > 0 && ends_[index] < ends_[heap_[(turn - 1) / 2]]) {
+    heap_put(turn, heap_[(turn - 1) / 2]);
     turn = (turn - 1) / 2;
   }
-  put(turn, index);
+  heap_put(turn, index);
 }
 
 void Filters::sift_down(Index turn) {
-  const Index index = turns_[turn];
+  const Index index = heap_[turn];
   while (true) {
     std::size_t child = 2 * std::size_t{turn} + 1;
-    if (child >= turns_.size()) break;
-    if (child + 1 < turns_.size() && ends_[turns_[child + 1]] < ends_[turns_[child]]) ++child;
-    if (!(ends_[turns_[child]] < ends_[index])) break;
-    put(turn, turns_[child]);
+    if (child >= heap_.size()) break;
+    if (child + 1 < heap_.size() && ends_[heap_[child + 1]] < ends_[heap_[child]]) ++child;
+    if (!(ends_[heap_[child]] < ends_[index])) break;
+    heap_put(turn, heap_[child]);
     turn = static_cast<Index>(child);
   }
-  put(turn, index);
+  heap_put(turn, index);
 }
 
 }  // namespace meseta

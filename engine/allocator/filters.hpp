@@ -95,9 +95,9 @@ class Filters {
     Refusals::Number refused = 0;
     Index older = kNone;  // The same client's next older filter.
     Index newer = kNone;  // The same client's next newer filter.
-    // The filter's index in the heap `turns_`. kNone unless the filter is the oldest in a group
+    // The filter's index in the heap `heap_`. kNone unless the filter is the oldest in a group
     // with the same end time.
-    Index turn = kNone;
+    Index heap_index = kNone;
     // If the agent has a linked list, the next filter in that list. If the agent has a Crowd, this
     // filter's index in Crowd::members. For an unused record, the next unused record.
     Index next = kNone;
@@ -109,7 +109,7 @@ class Filters {
   struct Crowd {
     std::vector<Member> members;
     Bits refusing;
-    Resources known_for;  // The free resources for which `refusing` was computed.
+    Resources cached_for;  // The free resources for which `refusing` was computed.
   };
   struct Agent {
     // The first filter in the agent's linked list, or the index in `crowds_` if `crowded` is true.
@@ -118,34 +118,34 @@ class Filters {
     // same resources.
     Refusals::Number latest = 0;
     bool crowded = false;
-    bool known = false;  // True if the cached set Crowd::refusing of this agent is valid.
+    bool cache_valid = false;  // True if the cached set Crowd::refusing of this agent is valid.
     std::uint8_t listed = 0;
   };
 
   void grow(ClientSlot client, AgentSlot agent);
-  Index enlist(ClientSlot client, Time end);
+  Index allocate(ClientSlot client, Time end);
   void add_to_crowd(Index index, const Resources& free, bool whole);
   void remove(Index index);
-  void leave_client(Index index);
-  void leave_agent(Index index);
-  void leave_crowd(const Filter& filter, Agent& agent);
-  void retire(Index index);
-  void gather(Agent& agent);
-  void scatter(Agent& agent);
+  void unlink_from_client(Index index);
+  void unlink_from_agent(Index index);
+  void unlink_from_crowd(const Filter& filter, Agent& agent);
+  void release(Index index);
+  void list_to_crowd(Agent& agent);
+  void crowd_to_list(Agent& agent);
   static void join(Crowd& crowd, const Member& member);
-  void forget(AgentSlot agent) { agents_[agent].known = false; }
+  void forget(AgentSlot agent) { agents_[agent].cache_valid = false; }
 
-  void push_turn(Index index);
-  void erase_turn(Index turn);
+  void heap_push(Index index);
+  void heap_erase(Index turn);
   void sift_up(Index turn);
   void sift_down(Index turn);
-  void put(Index turn, Index index) { filters_[turns_[turn] = index].turn = turn; }
+  void heap_put(Index turn, Index index) { filters_[heap_[turn] = index].heap_index = turn; }
 
   // Returns true if `holds(client, filter)` is true for at least one of the agent's filters.
   template <class Holds>
-  bool any_such(AgentSlot agent, Holds&& holds) const;
+  bool any_filter(AgentSlot agent, Holds&& holds) const;
   template <class OfferTo>
-  void ask(AgentSlot agent, Bits& refusing, OfferTo&& offer);
+  void find_refusing(AgentSlot agent, Bits& refusing, OfferTo&& offer);
 
   Refusals refusals_;
   std::vector<Agent> agents_;
@@ -157,23 +157,23 @@ class Filters {
   std::vector<Index> newest_;  // The newest filter of each client, by client slot.
   // A min-heap by end time. For each group of a client's adjacent filters with the same end time,
   // it has the oldest filter.
-  std::vector<Index> turns_;
+  std::vector<Index> heap_;
   // The storage for the result of refusing() for an agent that keeps its filters in a linked list.
   Bits listed_refusing_;
   Index spare_ = kNone;
   std::uint64_t count_ = 0;
-  std::uint64_t questions_ = 0;
+  std::uint64_t last_query_ = 0;
 };
 
 inline std::optional<Time> Filters::next_end() const {
-  if (turns_.empty()) return std::nullopt;
-  return ends_[turns_.front()];
+  if (heap_.empty()) return std::nullopt;
+  return ends_[heap_.front()];
 }
 
 template <class Ended>
 void Filters::expire(Time now, Ended&& ended) {
-  while (!turns_.empty() && ends_[turns_.front()] < now) {
-    const Index index = turns_.front();
+  while (!heap_.empty() && ends_[heap_.front()] < now) {
+    const Index index = heap_.front();
     const AgentSlot agent = filters_[index].agent;
     const Time end = ends_[index];
     forget(agent);
@@ -183,7 +183,7 @@ void Filters::expire(Time now, Ended&& ended) {
 }
 
 template <class Holds>
-bool Filters::any_such(AgentSlot agent, Holds&& holds) const {
+bool Filters::any_filter(AgentSlot agent, Holds&& holds) const {
   if (!any(agent)) return false;
   const Agent& record = agents_[agent];
   if (record.crowded) {
@@ -200,20 +200,20 @@ bool Filters::any_such(AgentSlot agent, Holds&& holds) const {
 
 template <class Visit>
 void Filters::for_each(AgentSlot agent, Visit&& visit) const {
-  any_such(agent, [&](ClientSlot client, Index filter) {
+  any_filter(agent, [&](ClientSlot client, Index filter) {
     visit(client, refusals_[filters_[filter].refused], ends_[filter]);
     return false;
   });
 }
 
 template <class OfferTo>
-void Filters::ask(AgentSlot agent, Bits& refusing, OfferTo&& offer) {
-  const std::uint64_t first_question = questions_ + 1;
+void Filters::find_refusing(AgentSlot agent, Bits& refusing, OfferTo&& offer) {
+  const std::uint64_t first_question = last_query_ + 1;
   refusing.clear();
-  any_such(agent, [&](ClientSlot client, Index filter) {
+  any_filter(agent, [&](ClientSlot client, Index filter) {
     const auto& [resources, number] = offer(client);
     const std::uint64_t question = first_question + number;
-    if (question > questions_) questions_ = question;
+    if (question > last_query_) last_query_ = question;
     if (refusals_.contains(filters_[filter].refused, resources, question)) refusing.set(client);
     return false;
   });
@@ -224,14 +224,14 @@ const Bits& Filters::refusing(AgentSlot agent, const Resources& free, OfferTo&& 
   CHECK(any(agent));
   Agent& record = agents_[agent];
   if (!record.crowded) {
-    ask(agent, listed_refusing_, offer);
+    find_refusing(agent, listed_refusing_, offer);
     return listed_refusing_;
   }
   Crowd& crowd = crowds_[record.first];
-  if (record.known && crowd.known_for == free) return crowd.refusing;
-  ask(agent, crowd.refusing, offer);
-  crowd.known_for = free;
-  record.known = true;
+  if (record.cache_valid && crowd.cached_for == free) return crowd.refusing;
+  find_refusing(agent, crowd.refusing, offer);
+  crowd.cached_for = free;
+  record.cache_valid = true;
   return crowd.refusing;
 }
 

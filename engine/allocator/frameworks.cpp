@@ -33,7 +33,7 @@ bool Allocator::State::refresh_client(ClientSlot slot) {
   }
   const bool demanding = demands.clients.test(slot);
   if (served) client.had_demand = demanding;
-  if (!lenders.empty() && refresh_keeper(slot)) refresh_lending();
+  if (!lenders.empty() && refresh_lending_blocker(slot)) refresh_lending();
   const bool active = served && !client.suppressed && (!demanding || demands.of(slot).wants());
   active && !demanding ? open_clients.set(slot) : open_clients.clear(slot);
   if (active && demanding) {

@@ -56,7 +56,7 @@ void Allocator::State::refuse_offer(ClientSlot client, AgentSlot agent, const Re
 // limits, all agents are scheduled, because the release may also allow offers of other agents.
 void Allocator::State::free_again(AgentSlot agent, Time now) {
   candidates.freed(agent, now);
-  if (rations()) candidates.all_freed(now);
+  if (has_quotas_or_limits()) candidates.all_freed(now);
 }
 
 // Returns the last nanosecond before the next multiple of the allocation interval. Until then, a
@@ -87,7 +87,7 @@ void Allocator::decline(FrameworkId framework, const Text& role, AgentId agent,
   const Time end = state.end_of_refusal(now, refuse);
   const Time grid = state.turns.end();
   const bool alone = state.active_clients.count() == (state.open_clients.test(client) ? 1 : 0);
-  const bool rations = state.rations();
+  const bool rations = state.has_quotas_or_limits();
   // take_back() compares with the agent's total, whose list is rarely in the cache.
   // Loading all totals first lets these cache misses overlap.
   for (const auto& [agent, resources] : offers) {
@@ -208,7 +208,8 @@ void Allocator::occupy(FrameworkId framework, const Text& role, AgentId agent,
   state.refresh_idle(slot);
   // The occupied resources may have satisfied a guarantee without reducing the free resources, if
   // the agent's total does not include them. This can allow offers of other agents.
-  if (state.rations()) state.candidates.all_from(state.candidates.grid_after(now), now);
+  if (state.has_quotas_or_limits())
+    state.candidates.all_from(state.candidates.grid_after(now), now);
 }
 
 }  // namespace meseta

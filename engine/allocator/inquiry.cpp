@@ -30,28 +30,28 @@ bool example_before(const SimilarAgents& a, const SimilarAgents& b) {
 
 Allocator::Inquiry::Inquiry(State& state, const OfferDiagnosisQuery& question, Time now)
     : state_(state),
-      question_(question),
+      query_(question),
       now_(now),
-      some_ended_(state.filters.next_end().value_or(kTimeMax) < now) {
+      has_expired_filters_(state.filters.next_end().value_or(kTimeMax) < now) {
   CHECK(state.seen <= now);
 }
 
-Result<void> Allocator::Inquiry::check() const {
-  if (!question_.framework && !question_.role) {
+Result<void> Allocator::Inquiry::validate() const {
+  if (!query_.framework && !query_.role) {
     return refuse("framework: missing; expected a framework, a role or both");
   }
-  if (question_.framework && !state_.framework_slots.contains(*question_.framework)) {
-    return refuse("framework: " + to_string(*question_.framework) + " is unknown");
+  if (query_.framework && !state_.framework_slots.contains(*query_.framework)) {
+    return refuse("framework: " + to_string(*query_.framework) + " is unknown");
   }
-  if (question_.role) {
-    const auto valid = validate_role(question_.role->view());
+  if (query_.role) {
+    const auto valid = validate_role(query_.role->view());
     if (!valid) return refuse("role: " + valid.error().message);
   }
-  if (question_.agent && !state_.agent_slots.contains(*question_.agent)) {
-    return refuse("agent: " + to_string(*question_.agent) + " is unknown");
+  if (query_.agent && !state_.agent_slots.contains(*query_.agent)) {
+    return refuse("agent: " + to_string(*query_.agent) + " is unknown");
   }
-  const auto classes = check_listed("classes_max", question_.classes_max);
-  return classes ? check_listed("clients_max", question_.clients_max) : classes;
+  const auto classes = check_listed("classes_max", query_.classes_max);
+  return classes ? check_listed("clients_max", query_.clients_max) : classes;
 }
 
 std::vector<ClientSlot> Allocator::Inquiry::clients() const {
@@ -59,10 +59,10 @@ std::vector<ClientSlot> Allocator::Inquiry::clients() const {
   state_.known_clients.for_each([&](ClientSlot slot) {
     const ClientEntry& client = state_.clients[slot];
     const bool of_framework =
-        !question_.framework || state_.frameworks[client.framework].id == *question_.framework;
+        !query_.framework || state_.frameworks[client.framework].id == *query_.framework;
     if (!of_framework || !client.subscribed) return;
-    if (question_.role && client.role != *question_.role &&
-        (question_.framework || !is_ancestor(question_.role->view(), client.role.view()))) {
+    if (query_.role && client.role != *query_.role &&
+        (query_.framework || !is_ancestor(query_.role->view(), client.role.view()))) {
       return;
     }
     found.push_back(slot);
@@ -80,7 +80,7 @@ Result<OfferDiagnosis> Allocator::Inquiry::answer() {
   DiagnosisProgress progress;
   // Use a separate Inquiry for this step. Its destructor restores the order of clients, which
   // blocked() below relies on.
-  auto whole = Inquiry(state_, question_, now_).step(SIZE_MAX, progress);
+  auto whole = Inquiry(state_, query_, now_).step(SIZE_MAX, progress);
   if (!whole) return refuse(whole.error().message);
   OfferDiagnosis answer = **std::move(whole);
   const std::vector<ClientSlot> asked = clients();
@@ -93,21 +93,21 @@ Result<OfferDiagnosis> Allocator::Inquiry::answer() {
 Result<std::optional<OfferDiagnosis>> Allocator::Inquiry::step(std::size_t agents_max,
                                                                DiagnosisProgress& progress) {
   CHECK(agents_max > 0);
-  const auto valid = check();
+  const auto valid = validate();
   if (!valid) return refuse(valid.error().message);
   OfferDiagnosis answer;
   const std::vector<ClientSlot> asked = clients();
-  if (asked.empty() && question_.framework && question_.role) {
-    answer.clients.push_back({.framework = *question_.framework,
-                              .role = *question_.role,
+  if (asked.empty() && query_.framework && query_.role) {
+    answer.clients.push_back({.framework = *query_.framework,
+                              .role = *query_.role,
                               .own = {OfferObstacle::NotSubscribed}});
-    const auto slot = state_.framework_slot(*question_.framework);
+    const auto slot = state_.framework_slot(*query_.framework);
     auto& own = answer.clients.front().own;
     if (!state_.frameworks[slot].active) own.insert(own.begin(), OfferObstacle::NotConnected);
   }
-  const std::size_t listed = std::min<std::size_t>(asked.size(), question_.clients_max);
+  const std::size_t listed = std::min<std::size_t>(asked.size(), query_.clients_max);
   for (std::size_t i = 0; i < listed; ++i) {
-    const ClientDiagnosis& why = answer.clients.emplace_back(about(asked[i]));
+    const ClientDiagnosis& why = answer.clients.emplace_back(diagnose_client(asked[i]));
     if (!why.own.empty()) continue;
     if (!examine(asked[i], agents_max, progress.clients[{why.framework, why.role}]))
       return std::nullopt;
@@ -119,7 +119,7 @@ Result<std::optional<OfferDiagnosis>> Allocator::Inquiry::step(std::size_t agent
   return answer;
 }
 
-ClientDiagnosis Allocator::Inquiry::about(ClientSlot slot) {
+ClientDiagnosis Allocator::Inquiry::diagnose_client(ClientSlot slot) {
   const ClientEntry& client = state_.clients[slot];
   const FrameworkEntry& framework = state_.frameworks[client.framework];
   ClientDiagnosis why{.framework = framework.id, .role = client.role};
@@ -129,23 +129,23 @@ ClientDiagnosis Allocator::Inquiry::about(ClientSlot slot) {
   if (why.on_demand && !state_.demands.of(slot).wants())
     why.own.push_back(OfferObstacle::DemandMet);
   if (!why.own.empty()) return why;
-  why.at_limit = at_limit({slot, now_, question_.demand});
+  why.at_limit = at_limit({slot, now_, query_.demand});
   why.paused = state_.paused;
   return why;
 }
 
 // Handles an agent that has no obstacle for the client. Records in `found` if the client must still
 // wait for an allocation run, or if another client may get the agent first.
-void Allocator::Inquiry::add_others(ClientSlot client, AgentSlot slot, ObstacleDetails& found) {
+void Allocator::Inquiry::add_contention(ClientSlot client, AgentSlot slot, ObstacleDetails& found) {
   if (found.when != now_) {
     found.kind = OfferObstacle::Waits;
     return;
   }
   if (state_.order->by_lot()) {
-    if (somebody_else(client, slot)) found.kind = OfferObstacle::RandomOrder;
+    if (has_competitor(client, slot)) found.kind = OfferObstacle::RandomOrder;
     return;
   }
-  const ClientSlot other = most_urgent(first(slot), slot);
+  const ClientSlot other = most_urgent(first_client(slot), slot);
   if (other == client) return;
   found.kind = OfferObstacle::OthersFirst;
   found.first = state_.frameworks[state_.clients[other].framework].id;
@@ -154,8 +154,8 @@ void Allocator::Inquiry::add_others(ClientSlot client, AgentSlot slot, ObstacleD
 
 bool Allocator::Inquiry::examine(ClientSlot client, std::size_t& budget,
                                  DiagnosisProgress::Findings& found) {
-  if (question_.agent) {
-    count(client, state_.agent_slot(*question_.agent), found);
+  if (query_.agent) {
+    count(client, state_.agent_slot(*query_.agent), found);
     return true;
   }
   for (; found.slots < state_.agent_ids.size(); ++found.slots) {
@@ -170,14 +170,14 @@ bool Allocator::Inquiry::examine(ClientSlot client, std::size_t& budget,
 
 void Allocator::Inquiry::count(ClientSlot client, AgentSlot slot,
                                DiagnosisProgress::Findings& found) {
-  const Ask ask{client, now_, question_.demand};
+  const Request ask{client, now_, query_.demand};
   const AgentEntry& agent = state_.agents[slot];
-  SimilarAgents one{agent.total, 1, state_.agent_ids[slot], look(ask, slot).obstacle};
-  const std::optional<Time> next = opens(ask, slot, one.obstacle);
+  SimilarAgents one{agent.total, 1, state_.agent_ids[slot], inspect(ask, slot).wait_reason};
+  const std::optional<Time> next = available_at(ask, slot, one.obstacle);
   if (next) found.next = std::min(found.next.value_or(*next), *next);
   if (one.obstacle.kind == OfferObstacle::None) {
     one.obstacle.when = next;
-    add_others(client, slot, one.obstacle);
+    add_contention(client, slot, one.obstacle);
   }
   const std::pair<Slot, Resources> key{state_.exclusions.class_of(slot), agent.total};
   const auto [at, fresh] = found.groups[one.obstacle.kind].try_emplace(key, one);
@@ -199,7 +199,7 @@ void Allocator::Inquiry::add_reasons(DiagnosisProgress::Findings found,
     std::sort(reason.classes.begin(), reason.classes.end(), [](const auto& a, const auto& b) {
       return std::tie(b.agents, a.example) < std::tie(a.agents, b.example);
     });
-    const std::size_t listed = std::min<std::size_t>(reason.classes.size(), question_.classes_max);
+    const std::size_t listed = std::min<std::size_t>(reason.classes.size(), query_.classes_max);
     reason.classes_left = static_cast<std::uint32_t>(reason.classes.size() - listed);
     reason.classes.resize(listed);
   }

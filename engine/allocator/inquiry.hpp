@@ -27,7 +27,7 @@ class AllocatorBooks::Inquiry {
   Result<std::optional<OfferDiagnosis>> step(std::size_t agents_max, DiagnosisProgress& progress);
 
  private:
-  struct Ask {
+  struct Request {
     ClientSlot client = kNoSlot;
     // The time of the assumed allocation run. Filters and waiting periods that end before this time
     // are ignored.
@@ -38,66 +38,70 @@ class AllocatorBooks::Inquiry {
   };
   // The result of checking one client against one agent. If there is no obstacle, `offer` is what
   // the client would be offered.
-  struct Found {
-    ObstacleDetails obstacle;
+  struct Finding {
+    ObstacleDetails wait_reason;
     Resources offer;
     Priority priority = 0;  // The priority of the shape for which `offer` would be made.
   };
 
   // These functions are defined in inquiry.cpp.
-  [[nodiscard]] Result<void> check() const;
+  [[nodiscard]] Result<void> validate() const;
   [[nodiscard]] std::vector<ClientSlot> clients() const;
-  ClientDiagnosis about(ClientSlot client);
+  ClientDiagnosis diagnose_client(ClientSlot client);
   // Examines agents for the client and adds the results to `found`. Subtracts 1 from `budget` for
   // each agent. Returns false if the budget runs out before the last agent.
   bool examine(ClientSlot client, std::size_t& budget, DiagnosisProgress::Findings& found);
   void count(ClientSlot client, AgentSlot slot, DiagnosisProgress::Findings& found);
   void add_reasons(DiagnosisProgress::Findings found, ClientDiagnosis& why) const;
-  void add_others(ClientSlot client, AgentSlot agent, ObstacleDetails& found);
+  void add_contention(ClientSlot client, AgentSlot agent, ObstacleDetails& found);
 
   // These functions find all obstacles except waiting for a run and competing clients. They are
   // defined in inquiry_obstacles.cpp.
-  Found look(const Ask& ask, AgentSlot agent);
-  Found look_for_shapes(Ask ask, AgentSlot slot);
-  Found look_for(const ShapeEntry& shape, const Ask& ask, AgentSlot slot);
-  [[nodiscard]] bool enough(const Ask& ask, const Resources& offer) const;
-  [[nodiscard]] ObstacleDetails less(const Ask& ask, OfferObstacle kind,
-                                     const Resources& there) const;
-  std::optional<ObstacleDetails> too_little(const Ask& ask, AgentSlot slot, Resources& usable);
-  [[nodiscard]] std::optional<ObstacleDetails> had(const Ask& ask, AgentSlot agent,
-                                                   const Resources& offer) const;
-  std::optional<ObstacleDetails> cut_down(const Ask& ask, AgentSlot slot, Resources& offer) const;
-  [[nodiscard]] Resources counting(AgentSlot slot, const Resources& offer) const;
-  [[nodiscard]] std::optional<Time> refused_until(const Ask& ask, AgentSlot agent,
+  Finding inspect(const Request& ask, AgentSlot agent);
+  Finding inspect_shapes(Request ask, AgentSlot slot);
+  Finding inspect_shape(const ShapeEntry& shape, const Request& ask, AgentSlot slot);
+  [[nodiscard]] bool is_enough(const Request& ask, const Resources& offer) const;
+  [[nodiscard]] ObstacleDetails shortfall(const Request& ask, OfferObstacle kind,
+                                          const Resources& there) const;
+  std::optional<ObstacleDetails> check_usable(const Request& ask, AgentSlot slot,
+                                              Resources& usable);
+  [[nodiscard]] std::optional<ObstacleDetails> check_filters_and_turns(
+      const Request& ask, AgentSlot agent, const Resources& offer) const;
+  std::optional<ObstacleDetails> apply_limits(const Request& ask, AgentSlot slot,
+                                              Resources& offer) const;
+  [[nodiscard]] Resources counted_part(AgentSlot slot, const Resources& offer) const;
+  [[nodiscard]] std::optional<Time> refused_until(const Request& ask, AgentSlot agent,
                                                   const Resources& offer) const;
 
   // These functions find the limits and guarantees that reduce an offer. They are defined in
   // inquiry_bounds.cpp.
-  [[nodiscard]] std::vector<RoleAmount> at_limit(const Ask& ask) const;
+  [[nodiscard]] std::vector<RoleAmount> at_limit(const Request& ask) const;
   [[nodiscard]] RoleAmount limit_of(ClientSlot client, const ResourceName& name) const;
-  [[nodiscard]] RoleAmount owed_beside(const Text& role, const ResourceName& name) const;
-  [[nodiscard]] bool falls_short(const Ask& ask, const Resources& part,
+  [[nodiscard]] RoleAmount other_guarantee(const Text& role, const ResourceName& name) const;
+  [[nodiscard]] bool falls_short(const Request& ask, const Resources& part,
                                  const ResourceName& name) const;
-  [[nodiscard]] std::vector<RoleAmount> bounds(const Ask& ask, OfferObstacle kind,
+  [[nodiscard]] std::vector<RoleAmount> bounds(const Request& ask, OfferObstacle kind,
                                                const Resources& before,
                                                const Resources& part) const;
 
   // These functions find when a run examines an agent, and which client gets the agent first. They
   // are defined in inquiry_order.cpp.
-  [[nodiscard]] std::optional<Time> opens(Ask ask, AgentSlot agent, ObstacleDetails found);
+  [[nodiscard]] std::optional<Time> available_at(Request ask, AgentSlot agent,
+                                                 ObstacleDetails found);
   [[nodiscard]] std::optional<Time> due(AgentSlot agent) const;
   bool could_have(ClientSlot client, AgentSlot agent);
   bool blocked(ClientSlot client);
-  void order_as_in_a_run();
-  void switch_blocked();
-  ClientSlot first(AgentSlot agent);
+  void prepare_order();
+  void toggle_blocked();
+  ClientSlot first_client(AgentSlot agent);
   ClientSlot most_urgent(ClientSlot first, AgentSlot agent);
-  bool somebody_else(ClientSlot client, AgentSlot agent);
+  bool has_competitor(ClientSlot client, AgentSlot agent);
 
   State& state_;
-  const OfferDiagnosisQuery& question_;
+  const OfferDiagnosisQuery& query_;
   Time now_;
-  bool some_ended_;  // True if the table of filters still contains filters that have expired.
+  bool has_expired_filters_;  // True if the table of filters still contains filters that have
+                              // expired.
   bool ordered_ = false;
   // The clients whose blocked flag this inquiry has changed in the client order. The destructor
   // restores the flags.

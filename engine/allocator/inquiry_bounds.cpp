@@ -25,16 +25,16 @@ RoleAmount Allocator::Inquiry::limit_of(ClientSlot client, const ResourceName& n
     const Quota* const quota = state_.quotas.find(at);
     if (quota == nullptr || quota->limits.get(name) == Limits::kUnlimited) continue;
     const Quantity limit = quota->limits.get(name);
-    const Quantity room = limit.without(state_.quotas.consumed(at).get(name));
-    if (room >= least_room) continue;
-    least_room = room;
+    const Quantity remaining = limit.without(state_.quotas.consumed(at).get(name));
+    if (remaining >= least_room) continue;
+    least_room = remaining;
     least = {at, name, limit};
   }
   for (const std::uint32_t index : state_.teams.teams_of(client)) {
     const TeamBooks::Team& team = state_.teams.limited()[index];
-    const Quantity room = state_.teams.room(team).get(name);
-    if (room >= least_room) continue;
-    least_room = room;
+    const Quantity remaining = state_.teams.remaining(team).get(name);
+    if (remaining >= least_room) continue;
+    least_room = remaining;
     least = {{}, name, team.limits.get(name), team.terms.name};
   }
   return least;
@@ -44,7 +44,7 @@ RoleAmount Allocator::Inquiry::limit_of(ClientSlot client, const ResourceName& n
 // that this guarantee lacks. The result is the first role by name whose own guarantee is
 // unsatisfied and not lent, other than `role` and its ancestors. Such a role exists whenever
 // resources are withheld.
-RoleAmount Allocator::Inquiry::owed_beside(const Text& role, const ResourceName& name) const {
+RoleAmount Allocator::Inquiry::other_guarantee(const Text& role, const ResourceName& name) const {
   RoleAmount owed{{}, name, {}};
   state_.quotas.for_each([&](const Text& other, const Quota& quota) {
     if (!owed.role.empty() || at_or_above(other, role) || state_.quotas.lends(other)) return;
@@ -56,7 +56,7 @@ RoleAmount Allocator::Inquiry::owed_beside(const Text& role, const ResourceName&
 }
 
 // Returns true if the client needs more of the resource `name` than the reduced offer `part` has.
-bool Allocator::Inquiry::falls_short(const Ask& ask, const Resources& part,
+bool Allocator::Inquiry::falls_short(const Request& ask, const Resources& part,
                                      const ResourceName& name) const {
   const Quantity there = part.total(name);
   if (!part.contains(ask.demand)) return ask.demand.get(name) > there;
@@ -66,7 +66,7 @@ bool Allocator::Inquiry::falls_short(const Ask& ask, const Resources& part,
                      [&](const Quantities& wanted) { return wanted.get(name) > there; });
 }
 
-std::vector<RoleAmount> Allocator::Inquiry::bounds(const Ask& ask, OfferObstacle kind,
+std::vector<RoleAmount> Allocator::Inquiry::bounds(const Request& ask, OfferObstacle kind,
                                                    const Resources& before,
                                                    const Resources& part) const {
   std::vector<RoleAmount> found;
@@ -76,20 +76,20 @@ std::vector<RoleAmount> Allocator::Inquiry::bounds(const Ask& ask, OfferObstacle
   before.scalars().for_each([&](const ResourceName& name, Quantity amount) {
     if (left.get(name) == amount || !falls_short(ask, part, name)) return;
     found.push_back(kind == OfferObstacle::Limit ? limit_of(ask.client, name)
-                                                 : owed_beside(role, name));
+                                                 : other_guarantee(role, name));
   });
   return found;
 }
 
-std::vector<RoleAmount> Allocator::Inquiry::at_limit(const Ask& ask) const {
+std::vector<RoleAmount> Allocator::Inquiry::at_limit(const Request& ask) const {
   const ClientEntry& client = state_.clients[ask.client];
-  Limits room = state_.quotas.room(client.quota);
-  room.lower(state_.teams.room(ask.client));
+  Limits remaining = state_.quotas.room(client.quota);
+  remaining.lower(state_.teams.remaining(ask.client));
   std::vector<Quantities> wanted = state_.smallest_for(ask.client);
   if (!ask.demand.empty()) wanted = {ask.demand};
   Quantities beyond;
   for (const Quantities& one : wanted) {
-    const Quantities lacking = one - room.cap(one);
+    const Quantities lacking = one - remaining.cap(one);
     if (lacking.empty()) return {};
     beyond = beyond.max(lacking);
   }

@@ -12,7 +12,7 @@ namespace meseta {
 std::optional<Time> Allocator::Inquiry::due(AgentSlot slot) const {
   if (!state_.candidates.idle(slot)) return std::nullopt;
   std::optional<Time> due = state_.candidates.due(slot, now_);
-  if (!some_ended_) return due;
+  if (!has_expired_filters_) return due;
   state_.filters.for_each(slot, [&](ClientSlot, const Resources&, Time end) {
     if (end >= now_) return;
     const Time then = std::max(now_, state_.candidates.grid_after(end));
@@ -25,14 +25,15 @@ std::optional<Time> Allocator::Inquiry::due(AgentSlot slot) const {
 // `found` is the current obstacle. Returns no value if an obstacle does not end by itself, or if no
 // run is scheduled. After an obstacle ends, the agent is examined at the next multiple of the
 // allocation interval, or earlier if a batched run is due.
-std::optional<Time> Allocator::Inquiry::opens(Ask ask, AgentSlot slot, ObstacleDetails found) {
+std::optional<Time> Allocator::Inquiry::available_at(Request ask, AgentSlot slot,
+                                                     ObstacleDetails found) {
   const std::optional<Time> look_at = state_.demands.due.test(ask.client) ? now_ : due(slot);
   std::optional<Time> then = look_at;
   while (found.kind == OfferObstacle::Refused || found.kind == OfferObstacle::RecentlyOffered) {
     then = state_.candidates.grid_after(*found.when);
     if (look_at && *found.when < *look_at) then = std::min(*then, *look_at);
     ask.at = *then;
-    found = look(ask, slot).obstacle;
+    found = inspect(ask, slot).wait_reason;
   }
   if (found.kind != OfferObstacle::None) return std::nullopt;
   return then;
@@ -41,7 +42,7 @@ std::optional<Time> Allocator::Inquiry::opens(Ask ask, AgentSlot slot, ObstacleD
 // Returns what State::could_have() would return in an allocation run at the present time.
 bool Allocator::Inquiry::could_have(ClientSlot client, AgentSlot slot) {
   return state_.candidates.idle(slot) && due(slot).value_or(now_) <= now_ &&
-         look({client, now_, {}, false}, slot).obstacle.kind == OfferObstacle::None;
+         inspect({client, now_, {}, false}, slot).wait_reason.kind == OfferObstacle::None;
 }
 
 // Returns true if the client cannot be offered anything. If the client was blocked at the last
@@ -49,7 +50,7 @@ bool Allocator::Inquiry::could_have(ClientSlot client, AgentSlot slot) {
 bool Allocator::Inquiry::blocked(ClientSlot client) {
   if (state_.demands.clients.test(client)) {
     return state_.candidates.first_idle([&](AgentSlot slot) {
-      return look({client, now_, {}, false}, slot).obstacle.kind == OfferObstacle::None;
+      return inspect({client, now_, {}, false}, slot).wait_reason.kind == OfferObstacle::None;
     }) == kNoSlot;
   }
   const bool was = state_.order->blocked(client);
@@ -63,7 +64,7 @@ bool Allocator::Inquiry::blocked(ClientSlot client) {
   }) == kNoSlot;
 }
 
-void Allocator::Inquiry::order_as_in_a_run() {
+void Allocator::Inquiry::prepare_order() {
   if (std::exchange(ordered_, true)) return;
   ClientOrder& order = *state_.order;
   state_.known_clients.for_each([&](ClientSlot client) {
@@ -72,40 +73,40 @@ void Allocator::Inquiry::order_as_in_a_run() {
     if (!state_.active_clients.test(client)) return;
     if (!state_.quotas.unsatisfied(state_.clients[client].quota).empty()) owed_.set(client);
   });
-  switch_blocked();
+  toggle_blocked();
   order.refresh();
 }
 
 // Inverts the blocked flag of each client in `changed_`. This must go through SharedVolumes,
 // because a role counts a shared volume only once for all clients that hold it.
-void Allocator::Inquiry::switch_blocked() {
+void Allocator::Inquiry::toggle_blocked() {
   for (const ClientSlot client : changed_) {
     state_.volumes.set_blocked(client, !state_.order->blocked(client));
   }
 }
 
-Allocator::Inquiry::~Inquiry() { switch_blocked(); }
+Allocator::Inquiry::~Inquiry() { toggle_blocked(); }
 
 // Returns the client that an allocation run would offer the agent to first, or kNoSlot if there is
 // none. Clients for which the offer helps to satisfy a quota guarantee come first.
-ClientSlot Allocator::Inquiry::first(AgentSlot slot) {
-  order_as_in_a_run();
+ClientSlot Allocator::Inquiry::first_client(AgentSlot slot) {
+  prepare_order();
   // eligible() uses the cached set of refusing clients, which is only correct if no filter in the
   // table has expired.
   state_.notes.role_offers.clear();
-  Bits takers = some_ended_ ? state_.active_clients : state_.eligible(slot);
+  Bits takers = has_expired_filters_ ? state_.active_clients : state_.eligible(slot);
   takers |= state_.demands.hungry;
   Bits owed = takers;
   owed &= owed_;
   const ClientSlot client = state_.order->first_where(owed, [&](ClientSlot c) {
-    const Found found = look({c, now_}, slot);
-    if (found.obstacle.kind != OfferObstacle::None) return false;
+    const Finding found = inspect({c, now_}, slot);
+    if (found.wait_reason.kind != OfferObstacle::None) return false;
     const Quantities wanted = state_.quotas.unsatisfied(state_.clients[c].quota);
     return !found.offer.ordinary().min(wanted).empty();
   });
   if (client != kNoSlot) return client;
   return state_.order->first_where(takers, [&](ClientSlot c) {
-    return look({c, now_}, slot).obstacle.kind == OfferObstacle::None;
+    return inspect({c, now_}, slot).wait_reason.kind == OfferObstacle::None;
   });
 }
 
@@ -117,22 +118,23 @@ ClientSlot Allocator::Inquiry::most_urgent(ClientSlot first, AgentSlot slot) {
   const bool any_role = state_.options.preemption;
   const bool demands = state_.demands.hungry.test(first);
   if (demands ? state_.demands.ranked.empty() : !any_role || owed_.test(first)) return first;
-  const Priority own = demands ? look({first, now_}, slot).priority
+  const Priority own = demands ? inspect({first, now_}, slot).priority
                                : state_.quotas.priorities(client.role)
                                      .effective({}, state_.frameworks[client.framework].priority);
   const ClientSlot higher = state_.order->first_where(state_.demands.hungry, [&](ClientSlot c) {
     if (!any_role && state_.clients[c].quota != client.quota) return false;
     if (owed_.test(first) && !owed_.test(c)) return false;
-    const Found found = look({c, now_}, slot);
-    return found.obstacle.kind == OfferObstacle::None && found.priority > own;
+    const Finding found = inspect({c, now_}, slot);
+    return found.wait_reason.kind == OfferObstacle::None && found.priority > own;
   });
   return higher == kNoSlot ? first : most_urgent(higher, slot);
 }
 
-bool Allocator::Inquiry::somebody_else(ClientSlot client, AgentSlot slot) {
+bool Allocator::Inquiry::has_competitor(ClientSlot client, AgentSlot slot) {
   return state_.active_clients
       .first_where([&](ClientSlot other) {
-        return other != client && look({other, now_}, slot).obstacle.kind == OfferObstacle::None;
+        return other != client &&
+               inspect({other, now_}, slot).wait_reason.kind == OfferObstacle::None;
       })
       .has_value();
 }

@@ -15,25 +15,25 @@ void Allocator::State::find_lenders() {
   quotas.for_each([&](const Text& role, const Quota& quota) {
     if (quota.lend) lenders.push_back(role);
   });
-  known_clients.for_each([&](ClientSlot client) { refresh_keeper(client); });
+  known_clients.for_each([&](ClientSlot client) { refresh_lending_blocker(client); });
   refresh_lending();
 }
 
-[[gnu::noinline]] bool Allocator::State::refresh_keeper(ClientSlot client) {
+[[gnu::noinline]] bool Allocator::State::refresh_lending_blocker(ClientSlot client) {
   const Client& record = clients[client];
   bool keeps = false;
   if (record.subscribed && !record.suppressed && !record.had_demand) {
     quotas.for_each_over(record.role,
                          [&](const Text&, const Quota& quota) { keeps = keeps || quota.lend; });
   }
-  if (keeps == keepers.test(client)) return false;
-  keeps ? keepers.set(client) : keepers.clear(client);
+  if (keeps == lending_blockers.test(client)) return false;
+  keeps ? lending_blockers.set(client) : lending_blockers.clear(client);
   return true;
 }
 
 void Allocator::State::refresh_lending() {
   std::set<Text> kept;
-  keepers.for_each([&](ClientSlot client) {
+  lending_blockers.for_each([&](ClientSlot client) {
     quotas.for_each_over(clients[client].role,
                          [&](const Text& role, const Quota&) { kept.insert(role); });
   });

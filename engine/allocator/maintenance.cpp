@@ -80,7 +80,7 @@ std::optional<Time> Maintenance::next() const {
 }
 
 void Maintenance::take(Time now, std::vector<Pair>& pairs) {
-  if (batch_ && !due_.empty() && due_.begin()->first <= now) soon_ = now + *batch_;
+  if (batch_ && !due_.empty() && due_.begin()->first <= now) next_batch_ = now + *batch_;
   while (!due_.empty() && due_.begin()->first <= now) {
     const Pair pair = due_.begin()->second;
     Entry& entry = entries_.find(pair)->second;

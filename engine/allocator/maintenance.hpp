@@ -56,7 +56,7 @@ class Maintenance {
 
   // Returns the earliest time for which new inverse offers should be scheduled, which is one batch
   // duration after the latest inverse offers.
-  [[nodiscard]] Time soon() const { return soon_; }
+  [[nodiscard]] Time soon() const { return next_batch_; }
 
   // Schedules an inverse offer for the pair at the time `from`, or at the end of the framework's
   // refusal if that is later. Does nothing if an earlier inverse offer is still unanswered, if the
@@ -98,7 +98,7 @@ class Maintenance {
   void erase(Pair pair);
 
   std::optional<Duration> batch_;
-  Time soon_;
+  Time next_batch_;
   Bits planned_;
   std::map<Pair, Entry> entries_;
   // The keys of `entries_`, sorted by framework first.

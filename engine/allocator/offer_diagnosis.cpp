@@ -9,30 +9,30 @@ namespace meseta {
 
 namespace {
 
-constexpr std::array<std::string_view, 24> kObstacles{"not connected",
-                                                      "not subscribed",
-                                                      "suppressed",
-                                                      "deactivated",
-                                                      "not whitelisted",
-                                                      "GPU agent",
-                                                      "remote region",
-                                                      "offer constraints",
-                                                      "allocation policy",
-                                                      "agent too small",
-                                                      "nothing free",
-                                                      "not enough free",
-                                                      "reserved for other roles",
-                                                      "missing capability",
-                                                      "refused before",
-                                                      "recently offered",
-                                                      "quota limit",
-                                                      "maximum offer size",
-                                                      "held for quota guarantees",
-                                                      "waiting for a run",
-                                                      "other client first",
-                                                      "random order",
-                                                      "next in order",
-                                                      "demand is met"};
+constexpr std::array<std::string_view, 24> kWaitReasonNames{"not connected",
+                                                            "not subscribed",
+                                                            "suppressed",
+                                                            "deactivated",
+                                                            "not whitelisted",
+                                                            "GPU agent",
+                                                            "remote region",
+                                                            "offer constraints",
+                                                            "allocation policy",
+                                                            "agent too small",
+                                                            "nothing free",
+                                                            "not enough free",
+                                                            "reserved for other roles",
+                                                            "missing capability",
+                                                            "refused before",
+                                                            "recently offered",
+                                                            "quota limit",
+                                                            "maximum offer size",
+                                                            "held for quota guarantees",
+                                                            "waiting for a run",
+                                                            "other client first",
+                                                            "random order",
+                                                            "next in order",
+                                                            "demand is met"};
 
 // Formats a duration in seconds, such as `1.5s`.
 std::string seconds_of(Duration span) {
@@ -41,13 +41,15 @@ std::string seconds_of(Duration span) {
   return std::to_string(span.ns / 1'000'000'000) + (decimals.empty() ? "" : "." + decimals) + "s";
 }
 
-std::string at(Time when, Time now) { return when > now ? "in " + seconds_of(when - now) : "now"; }
+std::string format_time(Time when, Time now) {
+  return when > now ? "in " + seconds_of(when - now) : "now";
+}
 
-std::string amounts(const Quantities& quantities) {
+std::string format_amounts(const Quantities& quantities) {
   return quantities.empty() ? "nothing" : to_string(quantities);
 }
 
-std::string bound(const RoleAmount& bound, std::string_view joint) {
+std::string format_bound(const RoleAmount& bound, std::string_view joint) {
   return std::string(bound.name.view()) + ":" + to_string(bound.amount) + std::string(joint) +
          (bound.team.empty() ? bound.role.str() : "the team " + bound.team.str());
 }
@@ -61,39 +63,40 @@ std::string names_of(const Capabilities& needed) {
 }
 
 // Formats the details of an obstacle, for the end of the line that describes a group of agents.
-std::string detail(const ObstacleDetails& of, Time now, const DiagnosisNames& names) {
+std::string format_details(const ObstacleDetails& of, Time now, const DiagnosisNames& names) {
   std::string text;
   const bool sized = (OfferObstacle::TooSmall <= of.kind && of.kind <= OfferObstacle::Unusable) ||
                      (OfferObstacle::Limit <= of.kind && of.kind <= OfferObstacle::Headroom);
-  if (sized) text += ", available " + amounts(of.there);
+  if (sized) text += ", available " + format_amounts(of.there);
   if (!of.lacking.empty()) text += ", missing " + to_string(of.lacking);
   if (of.kind == OfferObstacle::Unusable) text += ", needs" + names_of(of.needed);
   for (const RoleAmount& one : of.bounds) {
-    text += of.kind == OfferObstacle::Limit ? ", limit " + bound(one, " for ")
-                                            : ", guaranteed " + bound(one, " to ");
+    text += of.kind == OfferObstacle::Limit ? ", limit " + format_bound(one, " for ")
+                                            : ", guaranteed " + format_bound(one, " to ");
   }
   if (of.when && of.kind < OfferObstacle::Waits) text += ", for " + seconds_of(*of.when - now);
-  if (of.when && of.kind == OfferObstacle::Waits) text += ", next run " + at(*of.when, now);
+  if (of.when && of.kind == OfferObstacle::Waits)
+    text += ", next run " + format_time(*of.when, now);
   if (of.kind == OfferObstacle::OthersFirst) {
     text += ", " + names.of(of.first) + " in " + of.first_role.str();
   }
   return text;
 }
 
-std::string count(std::uint32_t n, const char* noun, const char* plural) {
+std::string format_count(std::uint32_t n, const char* noun, const char* plural) {
   return std::to_string(n) + " " + (n == 1 ? noun : plural);
 }
 
 void add_lines(const ObstacleSummary& reason, Time now, const DiagnosisNames& names,
                std::vector<std::string>& lines) {
   lines.push_back("  " + std::string(to_string(reason.kind)) + ": " +
-                  count(reason.agents, "agent", "agents"));
+                  format_count(reason.agents, "agent", "agents"));
   for (const SimilarAgents& of : reason.classes) {
     lines.push_back("    " + std::to_string(of.agents) + " like " + names.of(of.example) + " " +
-                    to_string(of.total) + detail(of.obstacle, now, names));
+                    to_string(of.total) + format_details(of.obstacle, now, names));
   }
   if (reason.classes_left > 0) {
-    lines.push_back("    and " + count(reason.classes_left, "more group", "more groups"));
+    lines.push_back("    and " + format_count(reason.classes_left, "more group", "more groups"));
   }
 }
 
@@ -102,13 +105,14 @@ void add_lines(const ClientDiagnosis& client, Time now, const DiagnosisNames& na
   std::string head = names.of(client.framework) + " in " + client.role.str() + ": ";
   for (const OfferObstacle own : client.own) head += std::string(to_string(own)) + ", ";
   if (client.own.empty()) {
-    head += client.next ? "next possible offer " + at(*client.next, now) : "no offer expected";
+    head +=
+        client.next ? "next possible offer " + format_time(*client.next, now) : "no offer expected";
     head += ", ";
   }
   lines.push_back(head.substr(0, head.size() - 2));
   for (const RoleAmount& one : client.at_limit) {
     lines.push_back((one.team.empty() ? "  quota limit reached, " : "  limit reached, ") +
-                    bound(one, " for "));
+                    format_bound(one, " for "));
   }
   if (client.paused) lines.emplace_back("  allocator is paused");
   if (client.blocked) lines.emplace_back("  blocked: its resources do not count for its roles");
@@ -117,8 +121,8 @@ void add_lines(const ClientDiagnosis& client, Time now, const DiagnosisNames& na
 
 }  // namespace
 
-std::string_view to_string(OfferObstacle obstacle) {
-  return kObstacles[static_cast<std::size_t>(obstacle)];
+std::string_view to_string(OfferObstacle reason) {
+  return kWaitReasonNames[static_cast<std::size_t>(reason)];
 }
 
 std::vector<std::string> lines(const OfferDiagnosis& answer, Time now,
@@ -127,7 +131,7 @@ std::vector<std::string> lines(const OfferDiagnosis& answer, Time now,
   if (answer.clients.empty()) lines.emplace_back("no framework is subscribed");
   for (const ClientDiagnosis& client : answer.clients) add_lines(client, now, names, lines);
   if (answer.clients_left > 0) {
-    lines.push_back("and " + count(answer.clients_left, "more client", "more clients"));
+    lines.push_back("and " + format_count(answer.clients_left, "more client", "more clients"));
   }
   return lines;
 }

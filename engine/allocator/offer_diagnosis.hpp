@@ -76,7 +76,7 @@ enum class OfferObstacle : std::uint8_t {
 };
 
 // Returns a short phrase for the obstacle, such as `not enough free`.
-[[nodiscard]] std::string_view to_string(OfferObstacle obstacle);
+[[nodiscard]] std::string_view to_string(OfferObstacle reason);
 
 // An amount of one resource that is either the limit of a role or a team, or a part of a role's
 // quota guarantee.

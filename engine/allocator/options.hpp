@@ -80,7 +80,7 @@ struct AllocatorOptions {
   // do priorities apply between different roles.
   bool preemption = false;
 
-  std::vector<TeamTerms> teams = {};  // The initial teams. They must pass validate_teams().
+  std::vector<TeamSettings> teams = {};  // The initial teams. They must pass validate_teams().
 };
 
 // Parses a maximum offer size such as `cpus:4;mem:8192`. Each amount must be more than 0. An empty

@@ -32,7 +32,7 @@ std::string amount_of(const ResourceName& name, Quantity quantity) {
 
 // Returns a message that says why the amount is invalid in a quota, or an empty string if it is
 // valid.
-std::string fault_of(const Quantities::Amount& amount) {
+std::string problem_of(const Quantities::Amount& amount) {
   if (!amount.name.is_known()) {
     if (auto name = parse_resource_name(amount.name.view()); !name) return name.error().message;
   }
@@ -50,7 +50,7 @@ std::string fault_of(const Quantities::Amount& amount) {
 // Returns a message about the first amount in `a` that exceeds `bound(name)`, or an empty string if
 // no amount does. `what` names the bound in the message.
 template <class Bound>
-std::string exceeding(const Quantities& a, std::string_view what, Bound&& bound) {
+std::string excess_message(const Quantities& a, std::string_view what, Bound&& bound) {
   std::string why;
   a.for_each([&](const ResourceName& name, Quantity quantity) {
     const Quantity most = bound(name);
@@ -61,8 +61,8 @@ std::string exceeding(const Quantities& a, std::string_view what, Bound&& bound)
   return why;
 }
 
-std::string exceeding(const Quantities& a, const Limits& limits, std::string_view what) {
-  return exceeding(a, what, [&](const ResourceName& name) { return limits.get(name); });
+std::string excess_message(const Quantities& a, const Limits& limits, std::string_view what) {
+  return excess_message(a, what, [&](const ResourceName& name) { return limits.get(name); });
 }
 
 // Computes and checks the sums of effective guarantees over the role tree. It works on a copy of
@@ -113,7 +113,7 @@ class Sums {
             " in all, which exceeds the guarantee" + there + " (" + to_string(own) + ")";
     });
     if (!why.empty()) return refuse_quota(blame(role), kGuarantees, why);
-    why = exceeding(effective, quota.limits, "the limit" + there);
+    why = excess_message(effective, quota.limits, "the limit" + there);
     if (!why.empty()) {
       // read_quota() has checked the role's own guarantee against its limit. So the sum of the
       // sub-roles' guarantees exceeds the limit, and either one of those guarantees or the limit is
@@ -145,7 +145,7 @@ class Sums {
 // Returns the role of a new quota that can have caused an error at `role`: `role` itself, or a role
 // below it. An empty `role` means the root. Such a new quota always exists, because the previous
 // quotas were valid.
-const Text& to_blame(const std::vector<QuotaConfig>& configs, const Text& role) {
+const Text& role_to_blame(const std::vector<QuotaConfig>& configs, const Text& role) {
   const QuotaConfig* found = &configs.front();
   for (const QuotaConfig& config : configs) {
     if (config.role == role) return config.role;
@@ -162,7 +162,7 @@ Result<void> check_limits(const Quotas& quotas, const Text& role, const Limits& 
   limits.for_each([&](const ResourceName& name, Quantity limit) {
     if (limit < before.get(name)) lowered.set(name, limit);
   });
-  const std::string why = exceeding(quotas.consumed(role), lowered, "the limit");
+  const std::string why = excess_message(quotas.consumed(role), lowered, "the limit");
   if (!why.empty()) return refuse_quota(role, kLimits, "the role's consumed " + why);
   return {};
 }
@@ -173,7 +173,7 @@ Result<void> check_capacity(const Quotas& quotas, const Quantities& after,
   const auto added = before.add_up([](const Text& role) -> const Text& { return role; });
   const Quantities sum = added ? before.all() : Quantities{};
   const Quantities most = sum.max(capacity);
-  const std::string why = exceeding(after, "the capacity", [&](const ResourceName& name) {
+  const std::string why = excess_message(after, "the capacity", [&](const ResourceName& name) {
     return after.get(name) > most.get(name) ? capacity.get(name) : kQuantityMax;
   });
   if (!why.empty())
@@ -189,7 +189,7 @@ Result<void> validate_amounts(const Amounts& amounts) {
                   std::to_string(kQuotaNamesMax));
   }
   for (auto amount = amounts.begin(); amount != amounts.end(); ++amount) {
-    if (const std::string fault = fault_of(*amount); !fault.empty()) return refuse(fault);
+    if (const std::string fault = problem_of(*amount); !fault.empty()) return refuse(fault);
     if (std::any_of(amounts.begin(), amount,
                     [&](const Quantities::Amount& a) { return a.name == amount->name; })) {
       return refuse(quote_input(amount->name.view()) + " is listed twice; expected it once");
@@ -231,7 +231,7 @@ Result<Quota> read_quota(const QuotaConfig& config) {
   for (const Quantities::Amount& amount : config.limits) {
     quota.limits.set(amount.name, amount.quantity);
   }
-  const std::string why = exceeding(quota.guarantee, quota.limits, "the limit");
+  const std::string why = excess_message(quota.guarantee, quota.limits, "the limit");
   if (!why.empty()) return refuse_quota(config.role, kGuarantees, why);
   return quota;
 }
@@ -265,7 +265,7 @@ Result<std::vector<Quota>> checked(const Quotas& quotas, const std::vector<Quota
     return refuse("quota, role: " + quote_input(twice->view()) +
                   " is listed twice; expected it once");
   }
-  const auto blame = [&](const Text& role) { return to_blame(configs, role); };
+  const auto blame = [&](const Text& role) { return role_to_blame(configs, role); };
   auto valid = sums.add_up(blame);
   if (valid && !given.forced && given.capacity != nullptr) {
     valid = check_capacity(quotas, sums.all(), *given.capacity, blame(Text()));

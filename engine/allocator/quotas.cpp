@@ -71,8 +71,8 @@ void Quotas::drop(RoleSlot role) {
 
 // Recomputes the need of a role with a quota, and updates the sum in the nearest ancestor with a
 // quota. Returns true if the need changed.
-bool Quotas::settle(Index index) {
-  if (!kept_.empty()) settle_kept(index);
+bool Quotas::update_need(Index index) {
+  if (!unlent_.empty()) update_unlent_need(index);
   Node& node = nodes_[index];
   const Quantities need = (node.quota.guarantee - node.consumed).max(node.below);
   if (need == node.need) return false;
@@ -83,34 +83,34 @@ bool Quotas::settle(Index index) {
   return true;
 }
 
-void Quotas::settle_kept(Index index) {
+void Quotas::update_unlent_need(Index index) {
   const Node& node = nodes_[index];
-  Kept& kept = kept_[index];
-  kept_[node.above].below -= kept.need;
+  UnlentNeed& kept = unlent_[index];
+  unlent_[node.above].below -= kept.need;
   kept.need = kept.lent ? kept.below : (node.quota.guarantee - node.consumed).max(kept.below);
-  kept_[node.above].below += kept.need;
+  unlent_[node.above].below += kept.need;
 }
 
 void Quotas::lend(std::span<const Text> roles) {
-  kept_.clear();
+  unlent_.clear();
   if (roles.empty()) return;
-  kept_.resize(nodes_.size());
-  for (const Text& role : roles) kept_[*roles_.find(role)].lent = true;
+  unlent_.resize(nodes_.size());
+  for (const Text& role : roles) unlent_[*roles_.find(role)].lent = true;
   // Go through the roles in reverse order of their names, so that sub-roles come before their
   // parents.
-  for (auto at = by_role_.rbegin(); at != by_role_.rend(); ++at) settle_kept(at->second);
+  for (auto at = by_role_.rbegin(); at != by_role_.rend(); ++at) update_unlent_need(at->second);
 }
 
 bool Quotas::lends(const Text& role) const {
   const auto found = by_role_.find(role);
-  return !kept_.empty() && found != by_role_.end() && kept_[found->second].lent;
+  return !unlent_.empty() && found != by_role_.end() && unlent_[found->second].lent;
 }
 
 void Quotas::charge(RoleSlot role, const Quantities& scalars) {
   nodes_[role].charged += scalars;
   for (Index i = covering(role); i != kRoot; i = nodes_[i].above) {
     nodes_[i].consumed += scalars;
-    settle(i);
+    update_need(i);
   }
 }
 
@@ -119,7 +119,7 @@ void Quotas::discharge(RoleSlot role, const Quantities& scalars) {
   nodes_[role].charged -= scalars;
   for (Index i = covering(role); i != kRoot; i = nodes_[i].above) {
     nodes_[i].consumed -= scalars;
-    settle(i);
+    update_need(i);
   }
 }
 
@@ -129,7 +129,7 @@ void Quotas::reserve(const Text& role, const Quantities& scalars) {
   nodes_[index].reserved += scalars;
   for (Index i = covering(index); i != kRoot; i = nodes_[i].above) {
     nodes_[i].consumed += scalars;
-    settle(i);
+    update_need(i);
   }
 }
 
@@ -140,7 +140,7 @@ void Quotas::unreserve(const Text& role, const Quantities& scalars) {
   nodes_[*index].reserved -= scalars;
   for (Index i = covering(*index); i != kRoot; i = nodes_[i].above) {
     nodes_[i].consumed -= scalars;
-    settle(i);
+    update_need(i);
   }
   prune(*index);
 }
@@ -150,11 +150,11 @@ void Quotas::set(const Text& role, Quota quota) {
   if (removed && find(role) == nullptr) return;
   const Index index = node_of(role);
   if (!nodes_[index].has_quota) cover(index);
-  kept_.clear();
+  unlent_.clear();
   if (nodes_[index].quota.has_amounts()) --with_amounts_;
   if (quota.has_amounts()) ++with_amounts_;
   nodes_[index].quota = std::move(quota);
-  for (Index i = index; i != kRoot && settle(i); i = nodes_[i].above) {
+  for (Index i = index; i != kRoot && update_need(i); i = nodes_[i].above) {
   }
   if (removed) uncover(index);
 }
@@ -162,7 +162,7 @@ void Quotas::set(const Text& role, Quota quota) {
 // Calls `visit(index)` for the descendants of a role. A descendant with a quota is visited, but the
 // roles below that descendant are not.
 template <class Visit>
-void Quotas::for_region(Index index, Visit&& visit) const {
+void Quotas::for_each_in_region(Index index, Visit&& visit) const {
   std::vector<Index> left = nodes_[index].children;
   while (!left.empty()) {
     const Index next = left.back();
@@ -178,7 +178,7 @@ void Quotas::for_region(Index index, Visit&& visit) const {
 void Quotas::cover(Index index) {
   Node& node = nodes_[index];
   node.consumed = node.charged + node.reserved;
-  for_region(index, [&](Index i) {
+  for_each_in_region(index, [&](Index i) {
     Node& lower = nodes_[i];
     lower.above = index;
     node.consumed += lower.has_quota ? lower.consumed : lower.charged + lower.reserved;
@@ -193,7 +193,7 @@ void Quotas::cover(Index index) {
 // nearest quota above it.
 void Quotas::uncover(Index index) {
   Node& node = nodes_[index];
-  for_region(index, [&](Index i) { nodes_[i].above = node.above; });
+  for_each_in_region(index, [&](Index i) { nodes_[i].above = node.above; });
   node.has_quota = false;
   node.consumed = {};
   node.need = {};
@@ -211,10 +211,10 @@ Quantities Quotas::unsatisfied(RoleSlot role) const {
 }
 
 Quantities Quotas::own_headroom(RoleSlot role) const {
-  if (kept_.empty()) return unsatisfied(role);
+  if (unlent_.empty()) return unsatisfied(role);
   Quantities sum;
   for (Index i = covering(role); i != kRoot; i = nodes_[i].above)
-    sum += kept_[i].need - kept_[i].below;
+    sum += unlent_[i].need - unlent_[i].below;
   return sum;
 }
 
@@ -257,7 +257,7 @@ Quantities Quotas::consumed(const Text& role) const {
   const Node& node = nodes_[*index];
   if (node.has_quota) return node.consumed;
   Quantities sum = node.charged + node.reserved;
-  for_region(*index, [&](Index i) {
+  for_each_in_region(*index, [&](Index i) {
     const Node& lower = nodes_[i];
     sum += lower.has_quota ? lower.consumed : lower.charged + lower.reserved;
   });
@@ -269,7 +269,7 @@ Quantities Quotas::need(const Text& role) const {
   if (index == nullptr) return {};
   if (nodes_[*index].has_quota) return nodes_[*index].need;
   Quantities sum;
-  for_region(*index, [&](Index i) {
+  for_each_in_region(*index, [&](Index i) {
     if (nodes_[i].has_quota) sum += nodes_[i].need;
   });
   return sum;

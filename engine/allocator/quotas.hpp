@@ -100,7 +100,7 @@ class Quotas {
   // Returns the resources that must stay free for unsatisfied guarantees that are not lent.
   // own_headroom() returns the part of this amount that a given role may use.
   [[nodiscard]] const Quantities& headroom() const {
-    return kept_.empty() ? owed() : kept_.front().below;
+    return unlent_.empty() ? owed() : unlent_.front().below;
   }
   [[nodiscard]] Quantities own_headroom(RoleSlot role) const;
   // Returns by how much owed() would decrease if `grant` were charged to the role.
@@ -160,7 +160,7 @@ class Quotas {
   };
 
   // The values of Node::need and Node::below when lent guarantees are ignored.
-  struct Kept {
+  struct UnlentNeed {
     Quantities need;
     Quantities below;
     bool lent = false;
@@ -172,12 +172,12 @@ class Quotas {
   }
   Index node_of(const Text& role);
   void prune(Index index);
-  bool settle(Index index);
-  [[gnu::noinline]] void settle_kept(Index index);
+  bool update_need(Index index);
+  [[gnu::noinline]] void update_unlent_need(Index index);
   void cover(Index index);
   void uncover(Index index);
   template <class Visit>
-  void for_region(Index index, Visit&& visit) const;
+  void for_each_in_region(Index index, Visit&& visit) const;
 
   std::vector<Node> nodes_;
   std::vector<Index> spare_;
@@ -185,7 +185,7 @@ class Quotas {
   std::map<Text, Index> by_role_;  // The node of each role that has a quota.
   // The needs without lent guarantees, by node index. Only the entries of roles with a quota are
   // used. Empty if no guarantee is lent.
-  std::vector<Kept> kept_;
+  std::vector<UnlentNeed> unlent_;
   std::uint32_t with_amounts_ = 0;  // The number of quotas with guarantees or limits.
 };
 

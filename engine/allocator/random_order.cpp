@@ -20,7 +20,7 @@ RandomOrder::RandomOrder(ClientOrderOptions options)
   for (const auto& [role, weight_milli] : options.weights) set_weight(role, weight_milli);
 }
 
-RandomOrder::Index RandomOrder::make(Index parent, Text name) {
+RandomOrder::Index RandomOrder::make_node(Index parent, Text name) {
   Index index = static_cast<Index>(nodes_.size());
   if (spare_.empty()) {
     nodes_.emplace_back();
@@ -37,7 +37,7 @@ RandomOrder::Index RandomOrder::role_node(std::string_view role) {
   if (role.empty()) return kRoot;
   const Text name(role);
   if (const Index* const found = roles_.find(name)) return *found;
-  const Index index = make(role_node(parent(role)), name);
+  const Index index = make_node(role_node(parent(role)), name);
   roles_.insert(name, index);
   return index;
 }
@@ -56,7 +56,7 @@ void RandomOrder::unlink(Index index) {
 
 void RandomOrder::add(ClientSlot client, const Text& role, const Text& /*name*/,
                       FrameworkId /*framework*/) {
-  const Index leaf = make(role_node(std::string(role.view()) + "/."), Text{});
+  const Index leaf = make_node(role_node(std::string(role.view()) + "/."), Text{});
   nodes_[leaf].client = client;
   if (leaves_.size() <= client) {
     leaves_.resize(client + 1, kNoSlot);

@@ -91,7 +91,7 @@ class RandomOrder final : public ClientOrder {
 
   ClientSlot first_taken(const Bits& eligible, Taker take) override;
 
-  Index make(Index parent, Text name);
+  Index make_node(Index parent, Text name);
   Index role_node(std::string_view role);
   void unlink(Index index);
   [[nodiscard]] std::int64_t weight_of(const Text& role) const;

@@ -79,7 +79,7 @@ Refusals::Number Refusals::make(const Resources& resources, std::uint64_t hash) 
   Refusal& refusal = refusals_[number];
   refusal.resources = resources;
   refusal.hash = hash;
-  refusal.question = 0;
+  refusal.query = 0;
   refusal.users = 1;
   refusal.next = fresh ? kNone : *first;
   *first = number;

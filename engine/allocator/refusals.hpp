@@ -41,8 +41,8 @@ class Refusals {
   // `number`, the previous answer is returned.
   [[nodiscard]] bool contains(Number number, const Resources& offer, std::uint64_t question) {
     Refusal& refusal = refusals_[number];
-    if (refusal.question != question) {
-      refusal.question = question;
+    if (refusal.query != question) {
+      refusal.query = question;
       refusal.answer = refusal.resources == offer || refusal.resources.contains(offer);
     }
     return refusal.answer;
@@ -56,7 +56,7 @@ class Refusals {
     std::uint64_t hash = 0;
     // The cache key for `answer`, from the latest call of contains(). 0 means that nothing is
     // cached.
-    std::uint64_t question = 0;
+    std::uint64_t query = 0;
     std::uint32_t users = 0;
     // The next entry with the same hash. For an unused entry, the next unused entry.
     Number next = kNone;

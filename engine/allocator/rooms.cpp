@@ -8,19 +8,19 @@
 
 namespace meseta {
 
-bool Allocator::Rooms::busy() const {
+bool Allocator::PreemptionAccess::has_work() const {
   return !state_.demands.hungry.empty() || !state_.holds.by_agent.empty() || state_.lending_stopped;
 }
 
-bool Allocator::Rooms::paused() const { return state_.paused; }
+bool Allocator::PreemptionAccess::paused() const { return state_.paused; }
 
-const std::vector<Text>& Allocator::Rooms::lenders() const { return state_.lenders; }
+const std::vector<Text>& Allocator::PreemptionAccess::lenders() const { return state_.lenders; }
 
-bool Allocator::Rooms::take_lending_stopped() {
+bool Allocator::PreemptionAccess::take_lending_stopped() {
   return std::exchange(state_.lending_stopped, false);
 }
 
-std::vector<WaitingShape> Allocator::Rooms::waiting() const {
+std::vector<WaitingShape> Allocator::PreemptionAccess::waiting() const {
   std::vector<WaitingShape> all;
   state_.demands.hungry.for_each([&](ClientSlot client) {
     const ClientEntry& record = state_.clients[client];
@@ -35,7 +35,8 @@ std::vector<WaitingShape> Allocator::Rooms::waiting() const {
   return all;
 }
 
-std::vector<WaitingShape> Allocator::Rooms::shapes(FrameworkId framework, const Text& role) const {
+std::vector<WaitingShape> Allocator::PreemptionAccess::shapes(FrameworkId framework,
+                                                              const Text& role) const {
   const std::uint32_t* const slot = state_.framework_slots.find(framework);
   if (slot == nullptr) return {};
   const std::optional<ClientSlot> client = state_.find_client(state_.frameworks[*slot], role);
@@ -48,22 +49,22 @@ std::vector<WaitingShape> Allocator::Rooms::shapes(FrameworkId framework, const 
   return all;
 }
 
-std::uint32_t Allocator::Rooms::due(const WaitingShape& waiting) const {
+std::uint32_t Allocator::PreemptionAccess::due(const WaitingShape& waiting) const {
   return state_.demands.of(waiting.client).due(*waiting.entry);
 }
 
-bool Allocator::Rooms::is_within_team_limits(const WaitingShape& waiting) const {
+bool Allocator::PreemptionAccess::is_within_team_limits(const WaitingShape& waiting) const {
   return state_.teams.admits(waiting.client, waiting.shape().resources);
 }
 
-bool Allocator::Rooms::has_room(const WaitingShape& waiting) {
+bool Allocator::PreemptionAccess::has_room(const WaitingShape& waiting) {
   return DemandSearch(state_, waiting.client).has_room_within_limits(*waiting.entry);
 }
 
 // If less is already free than the guarantees need, the shape does not have to make up for that
 // shortfall. It only must not increase the shortfall.
-Quantities Allocator::Rooms::lacking_headroom(const WaitingShape& waiting,
-                                              const Quantities& leaving) const {
+Quantities Allocator::PreemptionAccess::lacking_headroom(const WaitingShape& waiting,
+                                                         const Quantities& leaving) const {
   const Quantities& headroom = state_.quotas.headroom();
   if (headroom.empty() || waiting.has_victims) return {};
   const Quantities spare =
@@ -76,7 +77,7 @@ Quantities Allocator::Rooms::lacking_headroom(const WaitingShape& waiting,
   return lacking;
 }
 
-const Resources* Allocator::Rooms::free(const WaitingShape& waiting, AgentId agent) {
+const Resources* Allocator::PreemptionAccess::free(const WaitingShape& waiting, AgentId agent) {
   const AgentSlot slot = state_.agent_slot(agent);
   const AgentEntry& record = state_.agents[slot];
   Exclusions& exclusions = state_.exclusions;
@@ -87,11 +88,11 @@ const Resources* Allocator::Rooms::free(const WaitingShape& waiting, AgentId age
   return &record.free;
 }
 
-const Resources& Allocator::Rooms::free(AgentId agent) const {
+const Resources& Allocator::PreemptionAccess::free(AgentId agent) const {
   return state_.agents[state_.agent_slot(agent)].free;
 }
 
-std::optional<AgentId> Allocator::Rooms::only_host(const WaitingShape& waiting) const {
+std::optional<AgentId> Allocator::PreemptionAccess::only_host(const WaitingShape& waiting) const {
   const Text* const hostname = only_hostname_of(waiting.shape());
   const auto only =
       hostname == nullptr ? std::nullopt : state_.exclusions.only_agent_called(*hostname);
@@ -99,31 +100,33 @@ std::optional<AgentId> Allocator::Rooms::only_host(const WaitingShape& waiting) 
   return *only == kNoSlot ? AgentId{} : id_of(*only);
 }
 
-bool Allocator::Rooms::ranks_victims() const { return state_.policy.ranks_victims(); }
+bool Allocator::PreemptionAccess::ranks_victims() const { return state_.policy.ranks_victims(); }
 
-Rank Allocator::Rooms::rank_victim(const PolicyVictim& victim, AgentId agent) {
+Rank Allocator::PreemptionAccess::rank_victim(const PolicyVictim& victim, AgentId agent) {
   const AgentSlot slot = state_.agent_slot(agent);
   const Quantities total = state_.agents[slot].total.scalars();
   return state_.policy.rank_victim(victim, {state_.exclusions.facts(slot), total});
 }
 
-Resources Allocator::Rooms::usable(const WaitingShape& waiting, const Resources& resources) const {
+Resources Allocator::PreemptionAccess::usable(const WaitingShape& waiting,
+                                              const Resources& resources) const {
   if (resources.simple()) return resources;
   return state_.usable_part(resources, waiting.client).filter([](const Resource& resource) {
     return !resource.revocable && !resource.shared;
   });
 }
 
-std::optional<Time> Allocator::Rooms::refused_until(const WaitingShape& waiting, AgentId agent) {
+std::optional<Time> Allocator::PreemptionAccess::refused_until(const WaitingShape& waiting,
+                                                               AgentId agent) {
   if (!state_.filters.any_of(waiting.client)) return std::nullopt;
   return DemandSearch(state_, waiting.client)
       .refused_until({state_.agent_slot(agent), waiting.shape().resources}, state_.seen);
 }
 
-std::uint64_t Allocator::Rooms::turn() const { return state_.demands.turn; }
+std::uint64_t Allocator::PreemptionAccess::turn() const { return state_.demands.turn; }
 
-void Allocator::Rooms::hold(const WaitingShape& waiting, AgentId agent, Resources copy,
-                            Time until) {
+void Allocator::PreemptionAccess::hold(const WaitingShape& waiting, AgentId agent, Resources copy,
+                                       Time until) {
   const AgentSlot slot = state_.agent_slot(agent);
   state_.demands.of(waiting.client).offer(*waiting.entry, 1);
   ++state_.demands.turn;
@@ -140,7 +143,7 @@ void Allocator::Rooms::hold(const WaitingShape& waiting, AgentId agent, Resource
   state_.fill_holds(slot, held);
 }
 
-void Allocator::Rooms::close(AgentId agent) {
+void Allocator::PreemptionAccess::close(AgentId agent) {
   const AgentSlot slot = state_.agent_slot(agent);
   std::vector<Hold>& held = state_.holds.by_agent[slot];
   if (!held.empty() && !held.back().shape) return;
@@ -148,7 +151,7 @@ void Allocator::Rooms::close(AgentId agent) {
   state_.fill_holds(slot, held);
 }
 
-void Allocator::Rooms::open(AgentId agent) {
+void Allocator::PreemptionAccess::open(AgentId agent) {
   const auto held = state_.holds.by_agent.find(state_.agent_slot(agent));
   if (held == state_.holds.by_agent.end() || held->second.back().shape) return;
   state_.drop_hold(held->first, held->second.back());
@@ -156,28 +159,31 @@ void Allocator::Rooms::open(AgentId agent) {
   if (held->second.empty()) state_.holds.by_agent.erase(held);
 }
 
-const Holds& Allocator::Rooms::holds() const { return state_.holds; }
+const Holds& Allocator::PreemptionAccess::holds() const { return state_.holds; }
 
-std::span<const Hold> Allocator::Rooms::holds(AgentId agent) const {
+std::span<const Hold> Allocator::PreemptionAccess::holds(AgentId agent) const {
   const auto held = state_.holds.by_agent.find(state_.agent_slot(agent));
   if (held == state_.holds.by_agent.end()) return {};
   return held->second;
 }
 
-AgentId Allocator::Rooms::id_of(AgentSlot agent) const { return state_.agent_ids[agent]; }
+AgentId Allocator::PreemptionAccess::id_of(AgentSlot agent) const {
+  return state_.agent_ids[agent];
+}
 
-const Holds& Allocator::Rooms::holds_of(const Allocator& allocator) {
+const Holds& Allocator::PreemptionAccess::holds_of(const Allocator& allocator) {
   return allocator.state_->holds;
 }
 
-const Quantities& Allocator::Rooms::pool_of(const Allocator& allocator) {
+const Quantities& Allocator::PreemptionAccess::pool_of(const Allocator& allocator) {
   return allocator.state_->pool;
 }
 
-std::vector<std::pair<FrameworkId, Text>> Allocator::Rooms::keepers_of(const Allocator& allocator) {
+std::vector<std::pair<FrameworkId, Text>> Allocator::PreemptionAccess::lending_blockers_of(
+    const Allocator& allocator) {
   const State& state = *allocator.state_;
   std::vector<std::pair<FrameworkId, Text>> all;
-  state.keepers.for_each([&](ClientSlot slot) {
+  state.lending_blockers.for_each([&](ClientSlot slot) {
     const ClientEntry& client = state.clients[slot];
     all.emplace_back(state.frameworks[client.framework].id, client.role);
   });

@@ -1,5 +1,5 @@
-// Rooms is the allocator's interface for preemption. It lists the shapes that wait for resources,
-// and holds resources for them (holds.hpp).
+// PreemptionAccess is the allocator's interface for preemption. It lists the shapes that wait for
+// resources, and holds resources for them (holds.hpp).
 //
 // The allocator knows nothing about tasks. So the master decides which tasks to preempt, and tells
 // the allocator which resources to hold.
@@ -32,13 +32,13 @@ struct WaitingShape {
   [[nodiscard]] Priority priority() const { return entry->priority; }
 };
 
-class Allocator::Rooms {
+class Allocator::PreemptionAccess {
  public:
-  explicit Rooms(Allocator& allocator) : state_(*allocator.state_) {}
+  explicit PreemptionAccess(Allocator& allocator) : state_(*allocator.state_) {}
 
   // Returns true if preemption may have work to do: a demand wants more copies, resources are held,
   // or a role has stopped lending its guarantee.
-  [[nodiscard]] bool busy() const;
+  [[nodiscard]] bool has_work() const;
   [[nodiscard]] bool paused() const;
   [[nodiscard]] const std::vector<Text>& lenders() const;
   [[nodiscard]] bool take_lending_stopped();
@@ -90,11 +90,11 @@ class Allocator::Rooms {
   [[nodiscard]] AgentId id_of(AgentSlot agent) const;
 
   // Read-only access for code that observes the allocator. pool_of() returns the free resources
-  // that can satisfy quota guarantees. keepers_of() returns the clients that keep their roles from
-  // lending (see lending.cpp).
+  // that can satisfy quota guarantees. lending_blockers_of() returns the clients that keep their
+  // roles from lending (see lending.cpp).
   [[nodiscard]] static const Holds& holds_of(const Allocator& allocator);
   [[nodiscard]] static const Quantities& pool_of(const Allocator& allocator);
-  [[nodiscard]] static std::vector<std::pair<FrameworkId, Text>> keepers_of(
+  [[nodiscard]] static std::vector<std::pair<FrameworkId, Text>> lending_blockers_of(
       const Allocator& allocator);
 
  private:

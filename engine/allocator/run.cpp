@@ -10,7 +10,7 @@ namespace meseta {
 namespace {
 
 // A run prefetches each agent's free resources this many iterations before it examines the agent.
-constexpr std::size_t kAhead = 4;
+constexpr std::size_t kPrefetchDistance = 4;
 
 }  // namespace
 
@@ -191,8 +191,8 @@ void Allocator::run(Time now, std::vector<Grant>& grants) {
   } else {
     const std::span<const AgentSlot> visiting = state.notes.visiting;
     for (std::size_t i = 0; i < visiting.size(); ++i) {
-      if (i + kAhead < visiting.size())
-        __builtin_prefetch(&state.agents[visiting[i + kAhead]].free);
+      if (i + kPrefetchDistance < visiting.size())
+        __builtin_prefetch(&state.agents[visiting[i + kPrefetchDistance]].free);
       state.examine(visiting[i], grants);
     }
   }

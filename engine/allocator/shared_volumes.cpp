@@ -8,7 +8,7 @@ namespace meseta {
 
 namespace {
 
-Resource of_one_use(const Resource& resource) {
+Resource with_use_count_one(const Resource& resource) {
   Resource one = resource;
   one.uses = 1;
   return one;
@@ -25,20 +25,20 @@ void for_each_shared(const Resources& resources, Visit&& visit) {
 
 SharedVolumes::Number SharedVolumes::find(AgentSlot agent, const Resource& resource) const {
   if (!any(agent)) return kNoSlot;
-  const Resource sought = of_one_use(resource);
-  const std::vector<Number>& held = of_agent_[agent];
+  const Resource sought = with_use_count_one(resource);
+  const std::vector<Number>& held = by_agent_[agent];
   const auto at = std::lower_bound(
       held.begin(), held.end(), sought,
       [&](Number number, const Resource& other) { return volumes_[number].resource < other; });
   return at != held.end() && volumes_[*at].resource == sought ? *at : kNoSlot;
 }
 
-SharedVolumes::Number SharedVolumes::made(AgentSlot agent, const Resource& resource) {
+SharedVolumes::Number SharedVolumes::find_or_add(AgentSlot agent, const Resource& resource) {
   if (const Number found = find(agent, resource); found != kNoSlot) return found;
-  if (of_agent_.size() <= agent) of_agent_.resize(agent + 1);
-  const Resource one = of_one_use(resource);
+  if (by_agent_.size() <= agent) by_agent_.resize(agent + 1);
+  const Resource one = with_use_count_one(resource);
   const Number number = volumes_.make({.resource = one, .scalars = Resources(one).scalars()});
-  std::vector<Number>& held = of_agent_[agent];
+  std::vector<Number>& held = by_agent_[agent];
   held.insert(std::lower_bound(held.begin(), held.end(), one,
                                [&](Number other, const Resource& sought) {
                                  return volumes_[other].resource < sought;
@@ -48,17 +48,17 @@ SharedVolumes::Number SharedVolumes::made(AgentSlot agent, const Resource& resou
 }
 
 void SharedVolumes::forget(AgentSlot agent, Number volume) {
-  std::erase(of_agent_[agent], volume);
+  std::erase(by_agent_[agent], volume);
   volumes_.release(volume);
 }
 
 void SharedVolumes::add(ClientSlot client, AgentSlot agent, const Resources& resources, Part part) {
   for_each_shared(resources, [&](const Resource& resource) {
-    const Number number = made(agent, resource);
+    const Number number = find_or_add(agent, resource);
     Volume& volume = volumes_[number];
     volume.uses += resource.uses;
-    if (of_client_.size() <= client) of_client_.resize(client + 1);
-    std::vector<Hold>& holds = of_client_[client];
+    if (by_client_.size() <= client) by_client_.resize(client + 1);
+    std::vector<Hold>& holds = by_client_[client];
     const auto [place, fresh] =
         places_.insert(key(client, number), static_cast<std::uint32_t>(holds.size()));
     if (fresh) {
@@ -76,7 +76,7 @@ void SharedVolumes::take(ClientSlot client, AgentSlot agent, const Resources& re
     CHECK(number != kNoSlot);
     const std::uint32_t* const place = places_.find(key(client, number));
     CHECK(place != nullptr);
-    Hold& hold = of_client_[client][*place];
+    Hold& hold = by_client_[client][*place];
     CHECK(hold.of(part) >= resource.uses);
     hold.of(part) -= resource.uses;
     Volume& volume = volumes_[number];
@@ -88,7 +88,7 @@ void SharedVolumes::take(ClientSlot client, AgentSlot agent, const Resources& re
 
 void SharedVolumes::drop_hold(ClientSlot client, Number volume) {
   order_.discharge_shared(client, volume, volumes_[volume].scalars);
-  std::vector<Hold>& holds = of_client_[client];
+  std::vector<Hold>& holds = by_client_[client];
   const std::uint32_t place = *places_.find(key(client, volume));
   holds[place] = holds.back();
   *places_.find(key(client, holds[place].volume)) = place;
@@ -112,8 +112,8 @@ template <class Counts>
 Quantities SharedVolumes::sum_where(std::span<const ClientSlot> clients, Counts&& counts) const {
   std::vector<Number> volumes;
   for (const ClientSlot client : clients) {
-    if (client >= of_client_.size()) continue;
-    for (const Hold& hold : of_client_[client]) {
+    if (client >= by_client_.size()) continue;
+    for (const Hold& hold : by_client_[client]) {
       if (counts(hold)) volumes.push_back(hold.volume);
     }
   }
@@ -137,7 +137,7 @@ Quantities SharedVolumes::sum(std::span<const ClientSlot> clients) const {
 void SharedVolumes::set_blocked(ClientSlot client, bool blocked) {
   if (order_.blocked(client) == blocked) return;
   std::span<const Hold> holds;
-  if (client < of_client_.size()) holds = of_client_[client];
+  if (client < by_client_.size()) holds = by_client_[client];
   for (const Hold& hold : holds) {
     order_.discharge_shared(client, hold.volume, volumes_[hold.volume].scalars);
   }

@@ -34,7 +34,7 @@ class SharedVolumes {
   void take(ClientSlot client, AgentSlot agent, const Resources& resources, Part part);
 
   [[nodiscard]] bool any(AgentSlot agent) const {
-    return agent < of_agent_.size() && !of_agent_[agent].empty();
+    return agent < by_agent_.size() && !by_agent_[agent].empty();
   }
   // Returns the number of offers and tasks, of any client, that hold the volume.
   [[nodiscard]] std::uint64_t uses(AgentSlot agent, const Resource& volume) const;
@@ -73,7 +73,7 @@ class SharedVolumes {
     return (std::uint64_t{client} << 32U) | volume;
   }
   [[nodiscard]] Number find(AgentSlot agent, const Resource& resource) const;
-  Number made(AgentSlot agent, const Resource& resource);
+  Number find_or_add(AgentSlot agent, const Resource& resource);
   void forget(AgentSlot agent, Number volume);
   void drop_hold(ClientSlot client, Number volume);
   template <class Counts>
@@ -82,10 +82,10 @@ class SharedVolumes {
   ClientOrder& order_;
   Slots<Volume> volumes_;
   // The held volumes of each agent, sorted by Resource::compare_identity().
-  std::vector<std::vector<Number>> of_agent_;
+  std::vector<std::vector<Number>> by_agent_;
   // The volumes that each client holds, in no particular order.
-  std::vector<std::vector<Hold>> of_client_;
-  // Maps key(client, volume) to the index of that volume in `of_client_[client]`.
+  std::vector<std::vector<Hold>> by_client_;
+  // Maps key(client, volume) to the index of that volume in `by_client_[client]`.
   Lookup<std::uint64_t, std::uint32_t> places_;
 };
 

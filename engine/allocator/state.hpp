@@ -48,7 +48,7 @@ class AllocatorBooks::State {
   void subscribe(std::uint32_t framework, const Subscription& subscription);
   // Applies the subscription's capabilities and constraints to the client. Returns true if the
   // client may be offered resources that it could not be offered before.
-  bool set_terms(ClientSlot client, const Subscription& terms);
+  bool set_terms(ClientSlot client, const Subscription& subscription);
   // Recomputes whether the client is active, which means that it wants offers. Returns true if the
   // client has just become active.
   bool refresh_client(ClientSlot client);
@@ -132,9 +132,9 @@ class AllocatorBooks::State {
   // These functions decide which quota guarantees are lent. They are defined in lending.cpp.
   // Recomputes which roles lend their guarantees. Must be called after each change of quotas.
   void find_lenders();
-  // Updates whether the client is in `keepers`. Returns true if this changed, in which case the
-  // caller must call refresh_lending().
-  bool refresh_keeper(ClientSlot client);
+  // Updates whether the client is in `lending_blockers`. Returns true if this changed, in which
+  // case the caller must call refresh_lending().
+  bool refresh_lending_blocker(ClientSlot client);
   void refresh_lending();
   // These functions handle shared volumes (see sharing.cpp), and operations that change
   // reservations and volumes (see convert.cpp).
@@ -155,10 +155,10 @@ class AllocatorBooks::State {
   void set_active(std::uint32_t framework, bool active);
   // Returns true if quotas, team limits or the maximum offer size can reduce an offer. See
   // cuts.cpp.
-  [[nodiscard]] bool cuts() const { return rations() || has_max_offer; }
+  [[nodiscard]] bool cuts() const { return has_quotas_or_limits() || has_max_offer; }
   // Returns true if there are quotas or team limits, so that the resources held on one agent can
   // affect the offers of another agent.
-  [[nodiscard]] bool rations() const { return quotas.any() || teams.any(); }
+  [[nodiscard]] bool has_quotas_or_limits() const { return quotas.any() || teams.any(); }
   void count_reserved(const Resources& total, bool there);
   void enroll_in_teams(ClientSlot client);
   void pool_again(AgentSlot agent);
@@ -223,7 +223,7 @@ class AllocatorBooks::State {
   std::vector<Text> lenders;
   // The clients that keep their roles from lending, because they have no demand and so could not
   // get lent resources back. See lending.cpp.
-  Bits keepers;
+  Bits lending_blockers;
   // True if some role has stopped lending since the last call of Rooms::take_lending_stopped().
   bool lending_stopped = false;
   // For each agent, the GPU cards on which the latest task failed. Agents without such cards have

@@ -30,11 +30,11 @@ bool could_belong_to_team(const Reservation& reservation) {
 
 }  // namespace
 
-Result<void> validate_teams(std::span<const TeamTerms> teams) {
+Result<void> validate_teams(std::span<const TeamSettings> teams) {
   if (teams.size() > kTeamsMax)
     return refuse("expected at most " + std::to_string(kTeamsMax) + " teams");
   std::set<Text> names;
-  for (const TeamTerms& team : teams) {
+  for (const TeamSettings& team : teams) {
     const std::string about = "team " + quote_input(team.name.view()) + ": ";
     if (team.name.empty() || !names.insert(team.name).second)
       return refuse(about + "expected a name that no other team has");
@@ -86,7 +86,7 @@ Resources TeamBooks::Team::counted_in(const Resources& resources) const {
   });
 }
 
-void TeamBooks::set(std::span<const TeamTerms> teams) {
+void TeamBooks::set(std::span<const TeamSettings> teams) {
   all_.assign(teams.begin(), teams.end());
   by_principal_.clear();
   limited_.clear();
@@ -191,18 +191,18 @@ bool TeamBooks::stop_awaiting(AgentId agent) {
   return !found.empty();
 }
 
-const TeamTerms* TeamBooks::team_of(const Text& principal) const {
+const TeamSettings* TeamBooks::team_of(const Text& principal) const {
   const auto found = by_principal_.find(principal);
   return found == by_principal_.end() ? nullptr : &all_[found->second];
 }
 
-Limits TeamBooks::room(const Team& team) const {
+Limits TeamBooks::remaining(const Team& team) const {
   return team.limits.without(team.consumed).without(awaited_);
 }
 
-Limits TeamBooks::room(Client client) const {
+Limits TeamBooks::remaining(Client client) const {
   Limits least;
-  for (const std::uint32_t team : teams_of(client)) least.lower(room(limited_[team]));
+  for (const std::uint32_t team : teams_of(client)) least.lower(remaining(limited_[team]));
   return least;
 }
 
@@ -210,12 +210,12 @@ Quantities TeamBooks::excess(const Team& team) const {
   return team.consumed - team.limits.without(awaited_).cap(team.consumed);
 }
 
-Resources TeamBooks::cut(Client client, Resources offer) const {
+Resources TeamBooks::cut_to_limits(Client client, Resources offer) const {
   for (const std::uint32_t index : teams_of(client)) {
     const Team& team = limited_[index];
     const Resources counted = team.counted_in(offer);
     const Quantities wanted = counted.scalars();
-    const Quantities allowed = room(team).cap(wanted);
+    const Quantities allowed = remaining(team).cap(wanted);
     if (allowed == wanted) continue;
     offer -= counted;
     offer += counted.shrink_to(allowed);
@@ -226,7 +226,7 @@ Resources TeamBooks::cut(Client client, Resources offer) const {
 bool TeamBooks::admits(Client client, const Resources& offer) const {
   return std::ranges::all_of(teams_of(client), [&](std::uint32_t index) {
     const Quantities wanted = limited_[index].counted_in(offer).scalars();
-    return room(limited_[index]).cap(wanted) == wanted;
+    return remaining(limited_[index]).cap(wanted) == wanted;
   });
 }
 

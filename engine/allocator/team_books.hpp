@@ -5,7 +5,7 @@
 //                  clients use or are offered, in any role
 //     awaited      the total resources of the agents that have not yet reregistered with a new
 //                  leader. Any team may be using any part of these resources
-//     room(t)      limit - consumed - awaited, at least 0
+//     remaining(t)      limit - consumed - awaited, at least 0
 //
 // A reservation belongs to a team if one of the team's principals has made it, or if it is a
 // service's volume in the role of one of the team's namespaces. A shared volume is not charged to
@@ -16,8 +16,8 @@
 //     to some team, even while there are no teams.
 //  2. A charge or a discharge costs one addition for each limited team that the client is in.
 //
-// This class enforces nothing itself. The allocator offers a client no more than room() allows, and
-// the master rescinds offers when room() shrinks (master/team_limits.hpp).
+// This class enforces nothing itself. The allocator offers a client no more than remaining()
+// allows, and the master rescinds offers when remaining() shrinks (master/team_limits.hpp).
 #pragma once
 
 #include <cstdint>
@@ -38,14 +38,14 @@ inline constexpr std::size_t kTeamsMax = 1'024;
 
 // Returns an error if there are too many teams, if a team's name is empty or listed twice, if a
 // principal or a namespace is empty, or if a limit is invalid.
-[[nodiscard]] Result<void> validate_teams(std::span<const TeamTerms> teams);
+[[nodiscard]] Result<void> validate_teams(std::span<const TeamSettings> teams);
 
 class TeamBooks {
  public:
   using Client = std::uint32_t;
 
   struct Team {
-    TeamTerms terms;
+    TeamSettings terms;
     Limits limits;
     Quantities consumed;
 
@@ -60,9 +60,9 @@ class TeamBooks {
 
   // Replaces the teams. `teams` must pass validate_teams(). Afterwards the caller must enroll all
   // clients again, and pass the totals of all agents to count_reserved() again.
-  void set(std::span<const TeamTerms> teams);
+  void set(std::span<const TeamSettings> teams);
   // Makes the client a member of the limited teams that own its framework (see
-  // TeamTerms::has_framework()), and removes it from other teams. `held` must be the sum of the
+  // TeamSettings::has_framework()), and removes it from other teams. `held` must be the sum of the
   // scalars that are currently charged to the client, without shared volumes.
   void enroll(Client client, const Text& principal, const Text& space, const Quantities& held);
   void drop_client(Client client);  // Forgets a client. The client must hold no resources.
@@ -90,7 +90,7 @@ class TeamBooks {
   [[nodiscard]] const std::vector<Team>& limited() const { return limited_; }
   // Returns the team that has this principal, whether or not the team has a limit. Returns null if
   // no team has the principal.
-  [[nodiscard]] const TeamTerms* team_of(const Text& principal) const;
+  [[nodiscard]] const TeamSettings* team_of(const Text& principal) const;
   // Returns the limited teams that the client is in, as indexes into limited().
   [[nodiscard]] std::span<const std::uint32_t> teams_of(Client client) const {
     if (client >= clients_.size()) return {};
@@ -98,15 +98,15 @@ class TeamBooks {
   }
   [[nodiscard]] bool is_limited(Client client) const { return any() && !teams_of(client).empty(); }
 
-  [[nodiscard]] Limits room(const Team& team) const;
-  // Returns how much more the client may get: for each resource, the minimum of room() over the
-  // client's teams.
-  [[nodiscard]] Limits room(Client client) const;
+  [[nodiscard]] Limits remaining(const Team& team) const;
+  // Returns how much more the client may get: for each resource, the minimum of remaining() over
+  // the client's teams.
+  [[nodiscard]] Limits remaining(Client client) const;
   // Returns by how much the team exceeds its limit, assuming that the team uses all resources of
   // the agents that have not reregistered yet.
   [[nodiscard]] Quantities excess(const Team& team) const;
   // Returns `offer`, reduced so that it is within the limits of all the client's teams.
-  [[nodiscard]] Resources cut(Client client, Resources offer) const;
+  [[nodiscard]] Resources cut_to_limits(Client client, Resources offer) const;
   [[nodiscard]] bool admits(Client client, const Resources& offer) const;
   // Returns true if one of the client's teams exceeds its limit for a resource to which `held`
   // contributes.
@@ -136,7 +136,7 @@ class TeamBooks {
   [[nodiscard]] Holdings& holdings_of(Client client);
   [[nodiscard]] Quantities& reserved_sum(Client client, const ReservationStack& stack);
 
-  std::vector<TeamTerms> all_;
+  std::vector<TeamSettings> all_;
   // Maps a principal to the index of its team in `all_`.
   std::map<Text, std::uint32_t> by_principal_;
   std::vector<Team> limited_;

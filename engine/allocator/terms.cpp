@@ -15,7 +15,7 @@ bool can_use(const Resource& resource, const Capabilities& capabilities) {
           resource.reservations->size() == 1);
 }
 
-bool uses_the_same(const Capabilities& a, const Capabilities& b) {
+bool can_use_same(const Capabilities& a, const Capabilities& b) {
   return a.revocable_resources == b.revocable_resources &&
          a.shared_resources == b.shared_resources &&
          a.reservation_refinement == b.reservation_refinement;
@@ -33,12 +33,13 @@ bool contains_one(const Resources& offer, const std::vector<Quantities>& alterna
 }  // namespace
 
 // Returns true if the client may be offered resources that it could not be offered before.
-bool Allocator::State::set_terms(ClientSlot client, const Subscription& terms) {
+bool Allocator::State::set_terms(ClientSlot client, const Subscription& subscription) {
   Client& record = clients[client];
-  const bool others = !uses_the_same(record.capabilities, terms.capabilities);
+  const bool others = !can_use_same(record.capabilities, subscription.capabilities);
   if (others) filters.recheck_client(client);
-  record.capabilities = terms.capabilities;
-  return exclusions.set_client(client, {record.role, terms.capabilities, terms.constraints}) ||
+  record.capabilities = subscription.capabilities;
+  return exclusions.set_client(
+             client, {record.role, subscription.capabilities, subscription.constraints}) ||
          others;
 }
 
@@ -82,7 +83,7 @@ Allocator::State::RoleOffer& Allocator::State::role_offer(const Agent& agent, Cl
   const std::uint32_t role = order->role_of(client);
   const Capabilities& capabilities = clients[client].capabilities;
   for (RoleOffer& offer : notes.role_offers) {
-    if (offer.role == role && uses_the_same(offer.capabilities, capabilities)) return offer;
+    if (offer.role == role && can_use_same(offer.capabilities, capabilities)) return offer;
   }
   return notes.role_offers.emplace_back(
       RoleOffer{role, capabilities, usable_part(agent.free, client)});

@@ -8,7 +8,7 @@ namespace {
 
 // Returns true if an executor may perform this action on the containers nested in its own
 // container. Attaching to a container's input is not among these actions.
-bool is_of_executors(Action action) {
+bool is_executor_action(Action action) {
   switch (action) {
     case Action::LaunchNestedContainersAsUser:
     case Action::LaunchNestedContainersUnderParentWithUser:
@@ -24,7 +24,7 @@ bool is_of_executors(Action action) {
   }
 }
 
-bool is_of_resource_providers(Action action) {
+bool is_provider_action(Action action) {
   switch (action) {
     case Action::LaunchStandaloneContainers:
     case Action::KillStandaloneContainers:
@@ -47,10 +47,10 @@ Text claim_of(const Subject& subject, std::string_view key) {
 }  // namespace
 
 ClaimScope::ClaimScope(const Subject& subject, Action action) {
-  if (is_of_executors(action)) {
+  if (is_executor_action(action)) {
     kind_ = Kind::Container;
     claimed_ = claim_of(subject, "cid");
-  } else if (is_of_resource_providers(action)) {
+  } else if (is_provider_action(action)) {
     kind_ = Kind::Prefix;
     claimed_ = claim_of(subject, "cid_prefix");
   }

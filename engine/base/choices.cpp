@@ -93,8 +93,8 @@ consteval std::uint64_t fixed(const char* decimal) {
 using Polynomial = std::array<std::uint64_t, 8>;
 
 struct Quotient {
-  Polynomial above;
-  Polynomial below;
+  Polynomial numerator;
+  Polynomial denominator;
 };
 
 // The coefficients of algorithm AS 241 in Wichura (1988), "The percentage points of the normal
@@ -149,15 +149,15 @@ std::int64_t normal_quantile(std::uint64_t word) {
   std::uint64_t z = 0;
   if (q < kMiddleMax) {
     const std::uint64_t r = kMiddleMaxSquared - high_product(q, q);
-    const Uint128 above = Uint128{q} * evaluate(kMiddle.above, r, 64);  // Q108
-    z = static_cast<std::uint64_t>(above / evaluate(kMiddle.below, r, 64) >> 20U);
+    const Uint128 above = Uint128{q} * evaluate(kMiddle.numerator, r, 64);  // Q108
+    z = static_cast<std::uint64_t>(above / evaluate(kMiddle.denominator, r, 64) >> 20U);
   } else {
     const std::uint64_t r = square_root(Uint128{minus_ln(negative ? word : 0 - word)} << 58U);
     const bool far = r > kTailMax;
     const std::uint64_t x = r - (far ? kTailMax : kTailMin);  // Q58
     const Quotient& quotient = far ? kFarTail : kTail;
-    z = static_cast<std::uint64_t>((Uint128{evaluate(quotient.above, x, 58)} << 44U) /
-                                   evaluate(quotient.below, x, 58));
+    z = static_cast<std::uint64_t>((Uint128{evaluate(quotient.numerator, x, 58)} << 44U) /
+                                   evaluate(quotient.denominator, x, 58));
   }
   return negative ? -static_cast<std::int64_t>(z) : static_cast<std::int64_t>(z);
 }

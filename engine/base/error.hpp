@@ -36,8 +36,8 @@ enum class ErrorKind : std::uint8_t {
 
 struct Error : Refusal {
   // This constructor is implicit, so that refuse() and TRY work in a function that returns ErrorOr.
-  Error(Refusal refusal, ErrorKind its_kind = ErrorKind::Other)
-      : Refusal(std::move(refusal)), kind(its_kind) {}
+  Error(Refusal refusal, ErrorKind error_kind = ErrorKind::Other)
+      : Refusal(std::move(refusal)), kind(error_kind) {}
 
   ErrorKind kind;
 };

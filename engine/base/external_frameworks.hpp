@@ -21,15 +21,16 @@ class ExternalFrameworks {
   [[nodiscard]] virtual Duration stretch(Duration span) const = 0;
 };
 
-[[nodiscard]] inline bool is_among(const ExternalFrameworks* externals, FrameworkId framework) {
+[[nodiscard]] inline bool is_external_framework(const ExternalFrameworks* externals,
+                                                FrameworkId framework) {
   return externals != nullptr && externals->contains(framework);
 }
 
 // Returns how long the cluster must wait, on its own clock, to give the framework the time `span`.
 // This is `span` itself unless the framework runs in real time outside the simulation.
-[[nodiscard]] inline Duration wait_for(const ExternalFrameworks* externals, FrameworkId framework,
-                                       Duration span) {
-  return is_among(externals, framework) ? externals->stretch(span) : span;
+[[nodiscard]] inline Duration timeout_for(const ExternalFrameworks* externals,
+                                          FrameworkId framework, Duration span) {
+  return is_external_framework(externals, framework) ? externals->stretch(span) : span;
 }
 
 }  // namespace meseta

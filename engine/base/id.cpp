@@ -23,7 +23,7 @@ char* write_hex(char* next, std::uint32_t number) {
 // Formats an id as its cluster, its epoch, `mark` and its number. The number is padded with zeros
 // to at least `digits` digits.
 template <class Tag>
-std::string written(EpochId<Tag> id, std::string_view mark, int digits = 1) {
+std::string format_id(EpochId<Tag> id, std::string_view mark, int digits = 1) {
   std::array<char, kSizeMax> text{};
   char* next = write_hex(write_hex(text.data(), id.cluster.value), id.epoch);
   for (const char c : mark) *next++ = c;
@@ -39,8 +39,8 @@ std::string to_string(ClusterId id) {
   std::array<char, 8> text{};
   return {text.data(), write_hex(text.data(), id.value)};
 }
-std::string to_string(AgentId id) { return written(id, "-S"); }
-std::string to_string(FrameworkId id) { return written(id, "-", 4); }
-std::string to_string(OfferId id) { return written(id, "-O"); }
+std::string to_string(AgentId id) { return format_id(id, "-S"); }
+std::string to_string(FrameworkId id) { return format_id(id, "-", 4); }
+std::string to_string(OfferId id) { return format_id(id, "-O"); }
 
 }  // namespace meseta

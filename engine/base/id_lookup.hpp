@@ -25,7 +25,7 @@ class IdLookup {
   [[nodiscard]] const Value* find(Id id) const {
     if (!places_.empty()) {
       const Place& place = places_[index_of(id.word())];
-      if (place.word == id.word() && place.word != kNobody) [[likely]] {
+      if (place.word == id.word() && place.word != kEmpty) [[likely]] {
         return &place.value;
       }
     }
@@ -44,14 +44,14 @@ class IdLookup {
   void erase(Id id) {
     if (!all_.erase(id)) return;
     Place& place = places_[index_of(id.word())];
-    if (place.word == id.word()) place.word = kNobody;
+    if (place.word == id.word()) place.word = kEmpty;
   }
 
  private:
-  static constexpr std::uint64_t kNobody = 0;
+  static constexpr std::uint64_t kEmpty = 0;
 
   struct Place {
-    std::uint64_t word = kNobody;
+    std::uint64_t word = kEmpty;
     Value value{};
   };
 
@@ -65,7 +65,7 @@ class IdLookup {
     const std::vector<Place> before = std::exchange(places_, std::vector<Place>(2 * (mask_ + 1)));
     mask_ = places_.size() - 1;
     for (const Place& place : before) {
-      if (place.word != kNobody) places_[index_of(place.word)] = place;
+      if (place.word != kEmpty) places_[index_of(place.word)] = place;
     }
   }
 

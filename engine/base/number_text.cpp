@@ -11,8 +11,8 @@ namespace {
 
 constexpr std::int64_t kMillion = 1'000'000;
 
-bool digit(char c) { return '0' <= c && c <= '9'; }
-bool letter(char c) { return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z'); }
+bool is_digit(char c) { return '0' <= c && c <= '9'; }
+bool is_letter(char c) { return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z'); }
 
 std::string_view take_while(std::string_view& rest, bool (*keep)(char)) {
   const auto end = std::find_if_not(rest.begin(), rest.end(), keep);
@@ -25,11 +25,11 @@ std::string_view take_while(std::string_view& rest, bool (*keep)(char)) {
 // Removes a number such as `12` or `12.5` from the front of `rest`, and returns it multiplied by
 // `unit`. Returns no value unless the product is a whole number that fits into 64 bits.
 std::optional<std::int64_t> take_decimal(std::string_view& rest, std::int64_t unit) {
-  const std::string_view whole = take_while(rest, digit);
+  const std::string_view whole = take_while(rest, is_digit);
   std::string_view decimals;
   if (rest.starts_with('.')) {
     rest.remove_prefix(1);
-    decimals = take_while(rest, digit);
+    decimals = take_while(rest, is_digit);
     if (decimals.empty()) return std::nullopt;
   }
   if (whole.empty() || whole.size() > 18 || decimals.size() > 18) return std::nullopt;
@@ -74,9 +74,9 @@ constexpr std::array<Unit, 13> kUnits = {{{"ns", 1},
 // nanoseconds. The unit is read first, because take_decimal() needs it to convert the number.
 std::optional<std::int64_t> take_duration_part(std::string_view& rest) {
   std::string_view after = rest;
-  take_while(after, [](char c) { return digit(c) || c == '.'; });
+  take_while(after, [](char c) { return is_digit(c) || c == '.'; });
   const std::string_view number = rest.substr(0, rest.size() - after.size());
-  const std::string_view name = take_while(after, letter);
+  const std::string_view name = take_while(after, is_letter);
   const auto unit = std::find_if(kUnits.begin(), kUnits.end(),
                                  [&](const Unit& known) { return known.name == name; });
   if (unit == kUnits.end()) return std::nullopt;

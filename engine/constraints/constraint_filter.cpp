@@ -79,7 +79,7 @@ std::size_t ConstraintFilter::first_failing(const Group& group,
   return static_cast<std::size_t>(failing - group.begin());
 }
 
-bool ConstraintFilter::matches_remembered(std::uint32_t regex, const Text& text) {
+bool ConstraintFilter::matches_cached(std::uint32_t regex, const Text& text) {
   if (const auto known = answers_.match(regex, text)) return *known;
   const bool answer = regexes_[regex]->matches(text.view());
   answers_.remember_match(regex, text, answer);
@@ -99,15 +99,15 @@ bool ConstraintFilter::excludes(const Text& role_name, const AgentFacts& agent) 
   const std::uint32_t* const number = roles_by_name_.find(role_name);
   if (number == nullptr) return false;
   const Role& role = roles_[*number];
-  asked_.role = *number;
-  find_all(role, agent, asked_.found);
-  if (const auto known = answers_.verdict(asked_)) return *known;
+  cache_key_.role = *number;
+  find_all(role, agent, cache_key_.found);
+  if (const auto known = answers_.verdict(cache_key_)) return *known;
 
   const auto matches = [this](std::uint32_t regex, const Text& text) {
-    return matches_remembered(regex, text);
+    return matches_cached(regex, text);
   };
   const auto passes = [&](const Group& group) {
-    return first_failing(group, asked_.found, matches) == group.size();
+    return first_failing(group, cache_key_.found, matches) == group.size();
   };
   const bool wanted =
       role.named.contains(agent.hostname) ||
@@ -117,7 +117,7 @@ bool ConstraintFilter::excludes(const Text& role_name, const AgentFacts& agent) 
                           }) ||
       std::ranges::any_of(role.plain,
                           [&](std::uint32_t group) { return passes(role.groups[group]); });
-  answers_.remember_verdict(asked_, !wanted);
+  answers_.remember_verdict(cache_key_, !wanted);
   return !wanted;
 }
 

@@ -95,14 +95,14 @@ class ConstraintFilter {
   template <class Matches>
   static std::size_t first_failing(const Group& group, const std::vector<FoundAttribute>& found,
                                    Matches matches);
-  bool matches_remembered(std::uint32_t regex, const Text& text);
+  bool matches_cached(std::uint32_t regex, const Text& text);
 
   Lookup<Text, std::uint32_t> roles_by_name_;
   std::vector<Role> roles_;
   std::vector<std::unique_ptr<TextMatcher>> regexes_;
   Answers answers_;
   // The cache key that excludes() builds. It is a member so that its memory is reused.
-  Answers::AgentClass asked_;
+  Answers::AgentClass cache_key_;
 };
 
 }  // namespace meseta

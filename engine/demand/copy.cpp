@@ -15,7 +15,7 @@ bool is_common(const Resource& entry) {
 }
 
 template <class Values>
-Values in_both(const Values& a, const Values& b) {
+Values intersection(const Values& a, const Values& b) {
   Values only_a = a;
   only_a.subtract(b);
   Values both = a;
@@ -38,11 +38,11 @@ std::optional<Cards> cards_for(const Cards& free, Quantity gpus, std::uint32_t c
 
 // Returns `count` numbers from `free`. The selection starts at a position that advances with
 // `turn`, and wraps around to the lowest free number.
-Ranges some_of(const Ranges& free, std::uint64_t count, std::uint64_t turn) {
+Ranges pick_numbers(const Ranges& free, std::uint64_t count, std::uint64_t turn) {
   const std::uint64_t first = free.list().front().begin;
   const std::uint64_t span = free.list().back().end - first;
   const std::uint64_t start = first + (span == UINT64_MAX ? 0 : turn * count % (span + 1));
-  Ranges later = in_both(free, Ranges({{start, UINT64_MAX}}));
+  Ranges later = intersection(free, Ranges({{start, UINT64_MAX}}));
   Ranges earlier = free;
   earlier.subtract(later);
   std::vector<Range> taken;
@@ -71,8 +71,8 @@ class Cutter {
     }
     for (Resource part : sources(wanted)) {
       part.scalar = std::min(part.scalar, wanted.scalar);
-      part.ranges = in_both(wanted.ranges, part.ranges);
-      part.set = in_both(wanted.set, part.set);
+      part.ranges = intersection(wanted.ranges, part.ranges);
+      part.set = intersection(wanted.set, part.set);
       wanted.scalar -= part.scalar;
       wanted.ranges.subtract(part.ranges);
       wanted.set.subtract(part.set);
@@ -90,7 +90,7 @@ class Cutter {
         if (!system) part.ranges.subtract(Ranges({{0, kSystemPortMax}}));
         const std::uint64_t some = std::min(count, part.ranges.count());
         if (some == 0) continue;
-        part.ranges = some_of(part.ranges, some, turn);
+        part.ranges = pick_numbers(part.ranges, some, turn);
         count -= some;
         keep(part);
       }

@@ -17,8 +17,8 @@ constexpr std::size_t kShapeCacheBytesMax = 16'384;
 
 std::string field_of(std::size_t index) { return "shapes[" + std::to_string(index) + "]"; }
 
-Result<void> at_most(std::string_view field, std::size_t value, std::size_t most,
-                     std::string_view unit = "") {
+Result<void> check_at_most(std::string_view field, std::size_t value, std::size_t most,
+                           std::string_view unit = "") {
   if (value <= most) return {};
   return refuse(std::string(field) + ": " + std::to_string(value) + std::string(unit) +
                 " are too many; at most " + std::to_string(most));
@@ -40,10 +40,10 @@ Result<void> validate_shape(const CountedShape& counted) {
   if (!counted.shape) return refuse(": missing");
   const DemandShape& shape = *counted.shape;
   if (shape.name.empty()) return refuse(".name: empty; expected a name");
-  auto valid = at_most(".name", shape.name.size(), kShapeNameSizeMax, " bytes");
-  if (valid) valid = at_most(".count", counted.count, kShapeCountMax);
-  if (valid) valid = at_most(".ports", shape.ports, kShapePortsMax);
-  if (valid) valid = at_most(".resources", shape.resources.entries(), kShapeEntriesMax);
+  auto valid = check_at_most(".name", shape.name.size(), kShapeNameSizeMax, " bytes");
+  if (valid) valid = check_at_most(".count", counted.count, kShapeCountMax);
+  if (valid) valid = check_at_most(".ports", shape.ports, kShapePortsMax);
+  if (valid) valid = check_at_most(".resources", shape.resources.entries(), kShapeEntriesMax);
   if (valid && shape.priority) valid = validate_priority(".priority", shape.priority);
   if (!valid) return valid;
   if (shape.resources.empty()) return refuse(".resources: empty; expected what one task needs");
@@ -68,8 +68,8 @@ Result<void> validate_all_constraints(const RoleDemand& demand) {
     }
   }
   const ConstraintLimits limits;
-  const auto valid = at_most("shapes", all, limits.constraints_max, " constraints");
-  return valid ? at_most("shapes", regexes, limits.regexes_max, " regexes") : valid;
+  const auto valid = check_at_most("shapes", all, limits.constraints_max, " constraints");
+  return valid ? check_at_most("shapes", regexes, limits.regexes_max, " regexes") : valid;
 }
 
 Result<void> validate_names(const RoleDemand& demand) {
@@ -96,7 +96,7 @@ Result<void> validate_demand(const RoleDemand& demand) {
     return refuse("offer_copies_max: " + std::to_string(demand.offer_copies_max) +
                   "; expected 1 to " + std::to_string(kOfferCopiesMax));
   }
-  TRY(at_most("shapes", demand.shapes.size(), kShapesMax));
+  TRY(check_at_most("shapes", demand.shapes.size(), kShapesMax));
   for (std::size_t i = 0; i < demand.shapes.size(); ++i) {
     const auto valid = validate_shape(demand.shapes[i]);
     if (!valid) return refuse(field_of(i) + valid.error().message);

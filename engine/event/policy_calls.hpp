@@ -63,7 +63,7 @@ struct UpdateRateLimits {
 // elections. The teams are not stored in the registry.
 struct UpdateTeams {
   static constexpr const char* kName = "update_teams";
-  std::vector<TeamTerms> teams;
+  std::vector<TeamSettings> teams;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("teams", self.teams);

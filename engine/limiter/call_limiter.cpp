@@ -8,9 +8,9 @@ namespace meseta {
 
 CallLimiter::CallLimiter() { queues_ = make_queues({}); }
 
-void CallLimiter::see(Time now) {
-  CHECK(seen_ <= now);
-  seen_ = now;
+void CallLimiter::advance_to(Time now) {
+  CHECK(last_now_ <= now);
+  last_now_ = now;
 }
 
 CallLimiter::Framework& CallLimiter::framework(Caller caller) {
@@ -36,7 +36,7 @@ void CallLimiter::leave(Caller caller) {
 }
 
 CallLimiter::Answer CallLimiter::receive(Caller caller, std::uint64_t call, Time now) {
-  see(now);
+  advance_to(now);
   Principal& principal = framework(caller).principal->second;
   Queue& queue = queues_.all[principal.queue];
   ++principal.counters.received;
@@ -55,7 +55,7 @@ CallLimiter::Answer CallLimiter::receive(Caller caller, std::uint64_t call, Time
             .capacity = queue.capacity};
   }
   ++principal.counters.queued;
-  return wait(caller, call, due);
+  return enqueue(caller, call, due);
 }
 
 bool CallLimiter::lets_through(Caller caller, Time now) const {
@@ -65,7 +65,7 @@ bool CallLimiter::lets_through(Caller caller, Time now) const {
 
 // Appends a call to its principal's queue. If that queue is empty, `due` becomes the call's due
 // time.
-CallLimiter::Answer CallLimiter::wait(Caller caller, std::uint64_t call, Time due) {
+CallLimiter::Answer CallLimiter::enqueue(Caller caller, std::uint64_t call, Time due) {
   Framework& from = framework(caller);
   const Slot number = from.principal->second.queue;
   Queue& queue = queues_.all[number];
@@ -82,8 +82,9 @@ CallLimiter::Answer CallLimiter::wait(Caller caller, std::uint64_t call, Time du
                 .waiting = queue.calls.size,
                 .capacity = queue.capacity};
   if (queue.rate) answer.turn = queue.due + queue.rate->interval() * (queue.calls.size - 1);
-  if (queue.soft_limit > 0 && queue.calls.size >= queue.soft_limit && from.warned_of != queue.jam) {
-    from.warned_of = queue.jam;
+  if (queue.soft_limit > 0 && queue.calls.size >= queue.soft_limit &&
+      from.warned_backlog != queue.backlog) {
+    from.warned_backlog = queue.backlog;
     answer.warn = true;
   }
   return answer;
@@ -95,7 +96,7 @@ std::optional<Time> CallLimiter::next() const {
 }
 
 std::optional<std::uint64_t> CallLimiter::take(Time now) {
-  see(now);
+  advance_to(now);
   if (turns_.empty() || std::get<Time>(*turns_.begin()) > now) return std::nullopt;
   Queue& queue = queues_.all[std::get<Slot>(*turns_.begin())];
   const Slot slot = queue.calls.first;
@@ -119,7 +120,7 @@ void CallLimiter::forget(Caller caller, std::vector<std::uint64_t>& calls) {
     calls.push_back(waiting_[slot].call);
     remove(slot, queues_.all[waiting_[slot].queue].due);
   }
-  forgotten.warned_of = 0;
+  forgotten.warned_backlog = 0;
 }
 
 const CallCounters* CallLimiter::counters(const Text& principal) const {
@@ -144,7 +145,7 @@ void CallLimiter::remove(Slot slot, Time due) {
   frameworks_[gone.caller].calls.remove(waiting_, slot, &WaitingCall::of_caller);
   waiting_.release(slot);
   if (queue.calls.size == 0) {
-    queue.jam = ++jams_;
+    queue.backlog = ++backlogs_;
     return;
   }
   queue.due = due;

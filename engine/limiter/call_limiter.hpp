@@ -65,7 +65,7 @@ class CallLimiter {
   // latest permit. The first permit of a new limit is available immediately.
   [[nodiscard]] Result<void> set(const RateLimits& limits, Time now);
   // Returns true if at least one rate limit is set.
-  [[nodiscard]] bool limits() const { return limits_; }
+  [[nodiscard]] bool limits() const { return has_limits_; }
 
   // enter() adds a framework with this principal, which may be empty, and returns a handle that is
   // valid until leave(). Call forget() before leave(). A principal's counters exist as long as the
@@ -108,7 +108,7 @@ class CallLimiter {
     // The queue length at which frameworks are warned, or 0 for no warnings.
     std::uint32_t soft_limit = 0;
     // Identifies the current backlog. It gets a new value each time the queue becomes empty.
-    std::uint64_t jam = 0;
+    std::uint64_t backlog = 0;
     CallList calls;
     Time due;  // The due time of the first call.
   };
@@ -120,7 +120,8 @@ class CallLimiter {
   struct Framework {
     std::pair<const Text, Principal>* principal = nullptr;
     CallList calls;
-    std::uint64_t warned_of = 0;  // The queue's `jam` value when this framework was last warned.
+    std::uint64_t warned_backlog =
+        0;  // The queue's `backlog` value when this framework was last warned.
   };
   // The sort key of a queue: the due time and arrival number of its first call, then the queue's
   // index.
@@ -134,9 +135,9 @@ class CallLimiter {
     [[nodiscard]] Slot of(const Text& principal) const;
   };
 
-  void see(Time now);
+  void advance_to(Time now);
   [[nodiscard]] Framework& framework(Caller caller);
-  [[nodiscard]] Answer wait(Caller caller, std::uint64_t call, Time due);
+  [[nodiscard]] Answer enqueue(Caller caller, std::uint64_t call, Time due);
   [[nodiscard]] Queue make_queue(std::optional<Duration> interval,
                                  std::optional<std::uint32_t> capacity, const Queue* old,
                                  std::uint32_t soft_limit_percent);
@@ -145,14 +146,14 @@ class CallLimiter {
   void remove(Slot slot, Time due);
 
   Queues queues_;
-  bool limits_ = false;
+  bool has_limits_ = false;
   std::map<Text, Principal> principals_;
   Slots<Framework> frameworks_;
   WaitingCalls waiting_;
   std::set<Turn> turns_;  // The non-empty queues, in the order in which they will be served.
   std::uint64_t arrivals_ = 0;
-  std::uint64_t jams_ = 0;
-  Time seen_;  // The most recent value of `now`, kept to check that time never decreases.
+  std::uint64_t backlogs_ = 0;
+  Time last_now_;  // The most recent value of `now`, kept to check that time never decreases.
 };
 
 }  // namespace meseta

@@ -29,7 +29,7 @@ Slot CallLimiter::Queues::of(const Text& principal) const {
 CallLimiter::Queue CallLimiter::make_queue(std::optional<Duration> interval,
                                            std::optional<std::uint32_t> capacity, const Queue* old,
                                            std::uint32_t soft_limit_percent) {
-  Queue queue{.jam = ++jams_};
+  Queue queue{.backlog = ++backlogs_};
   if (!interval) return queue;
   queue.rate = old != nullptr && old->rate ? old->rate : RateLimiter(*interval);
   queue.rate->set_interval(*interval);
@@ -39,29 +39,29 @@ CallLimiter::Queue CallLimiter::make_queue(std::optional<Duration> interval,
 }
 
 CallLimiter::Queues CallLimiter::make_queues(const RateLimits& limits) {
-  Queues made;
+  Queues queues;
   const auto add = [&](const std::optional<Duration>& interval,
                        const std::optional<std::uint32_t>& capacity, const Queue* old) {
-    made.all.push_back(make_queue(interval, capacity, old, limits.soft_limit_percent));
-    return static_cast<Slot>(made.all.size() - 1);
+    queues.all.push_back(make_queue(interval, capacity, old, limits.soft_limit_percent));
+    return static_cast<Slot>(queues.all.size() - 1);
   };
   add(std::nullopt, std::nullopt, nullptr);
   if (limits.aggregate_default_interval) {
     const Queue* old = queues_.others == kUnlimited ? nullptr : &queues_.all[queues_.others];
-    made.others = add(limits.aggregate_default_interval, limits.aggregate_default_capacity, old);
+    queues.others = add(limits.aggregate_default_interval, limits.aggregate_default_capacity, old);
   }
   for (const RateLimit& limit : limits.limits) {
     const auto known = queues_.listed.find(limit.principal);
     const Queue* old = known == queues_.listed.end() ? nullptr : &queues_.all[known->second];
-    made.listed[limit.principal] =
+    queues.listed[limit.principal] =
         limit.interval ? add(limit.interval, limit.capacity, old) : kUnlimited;
   }
-  return made;
+  return queues;
 }
 
 Result<void> CallLimiter::set(const RateLimits& limits, Time now) {
   TRY(validate(limits));
-  see(now);
+  advance_to(now);
 
   std::vector<std::pair<std::uint64_t, Slot>> in_order;
   in_order.reserve(waiting_.size());
@@ -73,8 +73,8 @@ Result<void> CallLimiter::set(const RateLimits& limits, Time now) {
   std::sort(in_order.begin(), in_order.end());
 
   queues_ = make_queues(limits);
-  limits_ = std::any_of(queues_.all.begin(), queues_.all.end(),
-                        [](const Queue& queue) { return queue.rate.has_value(); });
+  has_limits_ = std::any_of(queues_.all.begin(), queues_.all.end(),
+                            [](const Queue& queue) { return queue.rate.has_value(); });
   for (auto& [name, principal] : principals_) principal.queue = queues_.of(name);
   for (const auto& [arrival, slot] : in_order) {
     WaitingCall& call = waiting_[slot];

@@ -75,7 +75,7 @@ class Dispatcher {
   // Counts an event that a backend has passed directly to its component, and returns the event's
   // number. `content` is added to the digest in place of the event's body. The backend must notify
   // the observer itself.
-  std::uint64_t count(NodeId target, Time now, std::uint64_t content) {
+  std::uint64_t count_event(NodeId target, Time now, std::uint64_t content) {
     digest_.fold(static_cast<std::uint64_t>(now.ns));
     digest_.fold(content + target.value);
     return ++events_;

@@ -23,8 +23,8 @@ static_assert(std::has_single_bit(kRunMax));
 // spill() is never called while `late_` has at most this many entries.
 constexpr std::size_t kLateMin = 64;
 // Buckets are appended to the run when it has fewer entries left than this.
-constexpr std::size_t kAhead = 32;
-static_assert(kAhead <= kRunMin);
+constexpr std::size_t kRefillBelow = 32;
+static_assert(kRefillBelow <= kRunMin);
 // The number of chunks in one allocation. They take just under 128 KiB, a size that memory
 // allocators reuse.
 constexpr std::size_t kSlabChunks = 63;
@@ -42,8 +42,8 @@ Time time_of(std::uint64_t key) { return {static_cast<std::int64_t>(key ^ kSignB
 // have the same size, at most kRunMax. The sort uses only the highest bits in which the keys
 // differ, enough to give about one value for each entry. So afterwards mostly neighbors remain to
 // be swapped.
-void deal_to_places(std::span<const QueueEntry> from, std::span<QueueEntry> to,
-                    std::uint64_t differ) {
+void counting_sort(std::span<const QueueEntry> from, std::span<QueueEntry> to,
+                   std::uint64_t differ) {
   const int bits = static_cast<int>(std::bit_width(differ));
   const int shift = std::max(bits - static_cast<int>(std::bit_width(from.size() - 1)), 0);
   const std::uint64_t places = std::uint64_t{1} << static_cast<unsigned>(bits - shift);
@@ -114,7 +114,7 @@ void EventQueue::push(const QueueEntry& entry) {
 
 QueueEntry EventQueue::pop() {
   CHECK(size_ > 0);
-  if (run_head_ == run_.size() && late_.empty()) feed();
+  if (run_head_ == run_.size() && late_.empty()) refill_run();
   QueueEntry entry;
   if (late_is_first()) {
     entry = late_.front();
@@ -124,11 +124,11 @@ QueueEntry EventQueue::pop() {
   }
   --size_;
   if (run_head_ == run_.size() && late_.empty()) {
-    // Do not call feed() here. It could move `base_` past the times of entries that the handler of
-    // this event is about to push.
+    // Do not call refill_run() here. It could move `base_` past the times of entries that the
+    // handler of this event is about to push.
     next_ = size_ == 0 ? kTimeMax : time_of(bucket_at(first_place()).first);
   } else {
-    if (run_.size() - run_head_ < kAhead && occupied_levels_ != 0) feed();
+    if (run_.size() - run_head_ < kRefillBelow && occupied_levels_ != 0) refill_run();
     next_ = first().at;
   }
   now_ = key_of(entry);
@@ -152,12 +152,12 @@ void EventQueue::push_to_bucket(const QueueEntry& entry, std::uint64_t key) {
     word |= bit;
     occupied_levels_ |= 1U << level;
     Chunk* const chunk = take_chunk();
-    bucket = {.head = chunk, .tail = chunk, .first = key, .differ = 0, .count = 0};
+    bucket = {.head = chunk, .tail = chunk, .first = key, .differing_bits = 0, .count = 0};
   }
   const std::uint32_t place = bucket.count % kChunkEntries;
   if (place == 0 && bucket.count > 0) bucket.tail = bucket.tail->next = take_chunk();
   bucket.tail->entries[place] = entry;
-  bucket.differ |= key ^ bucket.first;
+  bucket.differing_bits |= key ^ bucket.first;
   // `first` is the earliest key, not the key that arrived first.
   bucket.first = std::min(bucket.first, key);
   ++bucket.count;
@@ -192,16 +192,16 @@ void EventQueue::spill() {
 // Appends the earliest buckets to the run. A bucket that is too large is distributed to lower
 // levels instead, but only once no entry is before it. The reason is that distributing advances
 // `base_`, which must not pass the time of the entry that is popped next.
-void EventQueue::feed() {
+void EventQueue::refill_run() {
   if (run_head_ * 2 >= run_.size()) drop_popped();
-  while (run_.size() - run_head_ < kAhead && occupied_levels_ != 0) {
+  while (run_.size() - run_head_ < kRefillBelow && occupied_levels_ != 0) {
     const bool drained = run_head_ == run_.size() && late_.empty();
     const Place place = first_place();
     const Bucket& first = bucket_at(place);
-    if (first.count <= run_max_ || first.differ == 0) {
-      load(take_bucket(place));
+    if (first.count <= run_max_ || first.differing_bits == 0) {
+      append_to_run(take_bucket(place));
     } else if (drained) {
-      deal(take_bucket(place));
+      distribute(take_bucket(place));
     } else {
       break;
     }
@@ -240,12 +240,12 @@ void EventQueue::drain(const Bucket& bucket, Visit visit) {
     // Prefetch the next chunk, as the processor only predicts consecutive addresses.
     prefetch_lines(next, 4 * kCacheLine);
     visit(chunk->entries, chunk->entries + count);
-    give_chunk(chunk);
+    release_chunk(chunk);
     chunk = next;
   }
 }
 
-void EventQueue::load(const Bucket& bucket) {
+void EventQueue::append_to_run(const Bucket& bucket) {
   if (!spilled_) run_max_ = std::min(run_max_ + run_max_ / 4, kRunMax);
   spilled_ = false;
   const std::size_t before = run_.size();
@@ -254,9 +254,9 @@ void EventQueue::load(const Bucket& bucket) {
   });
   const auto loaded = std::span(run_).subspan(before);
   if (!std::is_sorted(loaded.begin(), loaded.end(), pops_before)) {
-    if (bucket.differ != 0 && loaded.size() > 16) {
+    if (bucket.differing_bits != 0 && loaded.size() > 16) {
       scratch_.assign(loaded.begin(), loaded.end());
-      deal_to_places(scratch_, loaded, bucket.differ);
+      counting_sort(scratch_, loaded, bucket.differing_bits);
     }
     insertion_sort(loaded);
   }
@@ -265,8 +265,8 @@ void EventQueue::load(const Bucket& bucket) {
 
 // Distributes the entries of a bucket to lower levels. The new `base_` is the bucket's common
 // prefix: the digits above the highest digit in which any two of its keys differ.
-void EventQueue::deal(const Bucket& bucket) {
-  const auto level = static_cast<unsigned>(std::bit_width(bucket.differ) - 1) / kDigitBits;
+void EventQueue::distribute(const Bucket& bucket) {
+  const auto level = static_cast<unsigned>(std::bit_width(bucket.differing_bits) - 1) / kDigitBits;
   const unsigned bits = (level + 1) * kDigitBits;
   base_ = bits < 64 ? bucket.first >> bits << bits : 0;
   drain(bucket, [&](const QueueEntry* first, const QueueEntry* last) {
@@ -279,12 +279,12 @@ EventQueue::Chunk* EventQueue::take_chunk() {
     auto* const slab = static_cast<Chunk*>(
         ::operator new (kSlabChunks * sizeof(Chunk), std::align_val_t{kCacheLine}));
     slabs_.push_back(slab);
-    for (std::size_t i = kSlabChunks; i > 0; --i) give_chunk(slab + i - 1);
+    for (std::size_t i = kSlabChunks; i > 0; --i) release_chunk(slab + i - 1);
   }
   return std::exchange(free_, free_->next);
 }
 
-void EventQueue::give_chunk(Chunk* chunk) {
+void EventQueue::release_chunk(Chunk* chunk) {
   chunk->next = free_;
   free_ = chunk;
 }

@@ -113,8 +113,9 @@ class EventQueue {
   struct Bucket {
     Chunk* head;
     Chunk* tail;
-    std::uint64_t first;   // The smallest key in the bucket.
-    std::uint64_t differ;  // A mask of the bits in which the bucket's keys differ from each other.
+    std::uint64_t first;  // The smallest key in the bucket.
+    std::uint64_t
+        differing_bits;  // A mask of the bits in which the bucket's keys differ from each other.
     std::uint32_t count;
   };
 
@@ -129,17 +130,17 @@ class EventQueue {
   void push_to_bucket(const QueueEntry& entry, std::uint64_t key);
   void push_near(const QueueEntry& entry);
   void spill();
-  void feed();
+  void refill_run();
   void drop_popped();
   [[nodiscard]] Place first_place() const;
   Bucket& bucket_at(Place place) { return buckets_[place.level * kDigits + place.digit]; }
   Bucket take_bucket(Place place);
   template <class Visit>
   void drain(const Bucket& bucket, Visit visit);
-  void load(const Bucket& bucket);
-  void deal(const Bucket& bucket);
+  void append_to_run(const Bucket& bucket);
+  void distribute(const Bucket& bucket);
   Chunk* take_chunk();
-  void give_chunk(Chunk* chunk);
+  void release_chunk(Chunk* chunk);
 
   Time next_ = kTimeMax;
   // The time of the last popped entry, converted to an unsigned key by key_of().

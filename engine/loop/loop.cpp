@@ -71,7 +71,7 @@ void Loop::resume(NodeId node) {
   paused_.erase(paused);
 }
 
-bool Loop::waits(const QueueEntry& entry) {
+bool Loop::hold_if_paused(const QueueEntry& entry) {
   const auto paused = std::find_if(paused_.begin(), paused_.end(), [&](const Paused& one) {
     return one.node.value == entry.target;
   });
@@ -93,7 +93,7 @@ NodeId Loop::peer(SessionId session, NodeId self) const {
 
 void Loop::mute(SessionId session, NodeId side) {
   Session& ends = sessions_[session.value];
-  (ends.opener == side ? ends.opener_hears : ends.acceptor_hears) = false;
+  (ends.opener == side ? ends.opener_receives : ends.acceptor_receives) = false;
 }
 
 void Loop::push(NodeId target, SessionId session, Body body, Time at) {
@@ -139,7 +139,7 @@ bool Loop::step() {
     if (queue_.next() > clock_.now()) break;
     const QueueEntry entry = queue_.pop();
     earliest_ = entry.at;
-    if (!paused_.empty() && waits(entry)) continue;
+    if (!paused_.empty() && hold_if_paused(entry)) continue;
     if ((entry.handle & kTimerTag) != 0) {
       if (step_timer(entry)) return true;
       continue;
@@ -172,7 +172,7 @@ void Loop::handle(NodeId target, Event event) {
   for (const Want& want : dispatcher_.dispatch(target, std::move(event), now)) apply(target, want);
 }
 
-void Loop::carry_out(NodeId from, std::span<const Want> wants) {
+void Loop::execute(NodeId from, std::span<const Want> wants) {
   earliest_ = std::max(earliest_, clock_.now());
   for (const Want& want : wants) apply(from, want);
 }
@@ -193,10 +193,10 @@ void Loop::apply(NodeId from, const Want& want) {
     case Want::Verb::Close:
       return transport_->close(from, want.session);
     case Want::Verb::Arm:
-      if (alarm_taker_ != nullptr && alarm_taker_->take(from, want)) return;
+      if (alarm_delegate_ != nullptr && alarm_delegate_->take(from, want)) return;
       return arm({from, want.kind, want.owner}, want.at);
     case Want::Verb::Disarm:
-      if (alarm_taker_ != nullptr && alarm_taker_->take(from, want)) return;
+      if (alarm_delegate_ != nullptr && alarm_delegate_->take(from, want)) return;
       return timers_.disarm({from, want.kind, want.owner});
     case Want::Verb::Persist:
       return store_->persist(from, want.owner, want.record);

@@ -29,14 +29,14 @@ namespace meseta {
 class VolumeStore;
 
 // An interface through which a backend can manage some alarms itself, instead of the loop.
-class AlarmTaker {
+class AlarmDelegate {
  public:
   // Called for each Arm and Disarm action. Returns true if the backend has handled the action, and
   // false if the loop must handle it.
   virtual bool take(NodeId from, const Want& want) = 0;
 
  protected:
-  ~AlarmTaker() = default;
+  ~AlarmDelegate() = default;
 };
 
 class Loop {
@@ -79,7 +79,7 @@ class Loop {
   void mute(SessionId session, NodeId side);
   [[nodiscard]] bool hears(SessionId session, NodeId side) const {
     const Session& ends = sessions_[session.value];
-    return ends.opener == side ? ends.opener_hears : ends.acceptor_hears;
+    return ends.opener == side ? ends.opener_receives : ends.acceptor_receives;
   }
 
   // post() queues a report for a node, and deliver() queues a message. Backends add all events in
@@ -109,17 +109,17 @@ class Loop {
   [[nodiscard]] const std::array<std::uint64_t, kKinds>& sent() const { return sent_; }
 
   // These functions are for a backend that calls some components directly instead of through
-  // step(). See Dispatcher::count().
-  void carry_out(NodeId from, std::span<const Want> wants);
-  void leave_alarms_to(AlarmTaker& taker) { alarm_taker_ = &taker; }
+  // step(). See Dispatcher::count_event().
+  void execute(NodeId from, std::span<const Want> wants);
+  void set_alarm_delegate(AlarmDelegate& taker) { alarm_delegate_ = &taker; }
   void count_sent(Kind kind, std::uint64_t messages) { sent_[kind] += messages; }
 
  private:
   struct Session {
     NodeId opener;
     NodeId acceptor;
-    bool opener_hears = true;
-    bool acceptor_hears = true;
+    bool opener_receives = true;
+    bool acceptor_receives = true;
   };
 
   struct Paused {
@@ -128,7 +128,7 @@ class Loop {
   };
 
   void arm(const TimerKey& key, Time at);
-  [[nodiscard]] bool waits(const QueueEntry& entry);
+  [[nodiscard]] bool hold_if_paused(const QueueEntry& entry);
   void push(NodeId target, SessionId session, Body body, Time at);
   void push_timer(NodeId node, const Timers::Queue& queue);
   void prefetch() const;
@@ -154,7 +154,7 @@ class Loop {
   Time earliest_;
   std::array<std::uint64_t, kKinds> sent_{};
   VolumeStore* volumes_ = nullptr;
-  AlarmTaker* alarm_taker_ = nullptr;
+  AlarmDelegate* alarm_delegate_ = nullptr;
 };
 
 }  // namespace meseta

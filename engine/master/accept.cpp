@@ -15,13 +15,13 @@ namespace meseta::master {
 
 namespace {
 
-bool launches(const Operation& operation) {
+bool is_launch(const Operation& operation) {
   return std::holds_alternative<Operation::Launch>(operation.content) ||
          std::holds_alternative<Operation::LaunchGroup>(operation.content);
 }
 
 // Returns true if the call has any operation other than a launch without tasks.
-bool asks_for_something(const Accept& call) {
+bool has_operations(const Accept& call) {
   return std::any_of(call.operations.begin(), call.operations.end(), [](const Operation& o) {
     const auto* launch = std::get_if<Operation::Launch>(&o.content);
     const auto* group = std::get_if<Operation::LaunchGroup>(&o.content);
@@ -44,7 +44,7 @@ void refuse_accept(State& m, const Accept& call, Slot framework, const std::stri
     turn_down(m, framework, *task, TaskState::Dropped, StatusReason::InvalidOffers, message, turn);
   });
   for (const Operation& operation : call.operations) {
-    if (launches(operation)) continue;
+    if (is_launch(operation)) continue;
     drop_operation(m, framework, {}, operation, "Operation on invalid offers: " + why, turn);
   }
 }
@@ -58,7 +58,7 @@ Bundle take_offers(State& m, const Accept& call, Slot framework) {
 
 // Returns to the allocator, without a filter, the resources that operations have changed and that
 // no task uses.
-void give_back_converted(State& m, Bundle& bundle, const Turn& turn) {
+void release_converted(State& m, Bundle& bundle, const Turn& turn) {
   Resources gone = bundle.converted;
   gone.subtract_saturating(bundle.remainder);
   bundle.converted.subtract(gone);
@@ -97,7 +97,7 @@ void settle(State& m, Bundle& bundle, std::optional<Duration> refuse, const Turn
   const AgentId agent = m.agents[bundle.agent].id;
   settle_copies(m, bundle);
   for (const BundledCopies& shape : bundle.shapes) {
-    if (shape.held) note_room_used(m, bundle.framework, role, shape.copies.launched > 0, turn.now);
+    if (shape.held) record_hold_use(m, bundle.framework, role, shape.copies.launched > 0, turn.now);
   }
   bundle.remainder.subtract_saturating(bundle.volumes);
   bundle.volumes.subtract_saturating(bundle.total);
@@ -107,7 +107,7 @@ void settle(State& m, Bundle& bundle, std::optional<Duration> refuse, const Turn
   if (!bundle.volumes.empty()) {
     m.allocator->occupy(framework.id, role, agent, bundle.volumes, turn.now);
   }
-  if (!bundle.converted.empty()) give_back_converted(m, bundle, turn);
+  if (!bundle.converted.empty()) release_converted(m, bundle, turn);
   if (!bundle.remainder.empty()) {
     m.allocator->decline(framework.id, role, agent, bundle.remainder, turn.now,
                          filter_span(m, framework.id, refuse));
@@ -115,7 +115,7 @@ void settle(State& m, Bundle& bundle, std::optional<Duration> refuse, const Turn
 }
 
 void on(State& m, const Accept& call, Slot framework, const Turn& turn) {
-  if (!asks_for_something(call)) return decline(m, framework, call.offers, call.refuse, turn);
+  if (!has_operations(call)) return decline(m, framework, call.offers, call.refuse, turn);
   const auto valid = validate_accept(m, framework, call);
   if (!valid) return refuse_accept(m, call, framework, valid.error().message, turn);
 

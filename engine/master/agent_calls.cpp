@@ -31,7 +31,7 @@ void stage_agent_call(State& m, const Call& call, Fact record, const Turn& turn)
   persist_call(m, call.call, std::move(record), turn);
 }
 
-void withhold(State& m, Slot slot, const Turn& turn) {
+void stop_offering(State& m, Slot slot, const Turn& turn) {
   // An agent that is not registered gets no offers anyway.
   if (m.agents[slot].state != AgentState::Registered) return;
   rescind_offers_of_agents(m, {&slot, 1}, turn);
@@ -70,7 +70,7 @@ void on(State& m, const MarkAgentGone& call, const Turn& turn) {
 
 void on_durable(State& m, const AgentDeactivated& record, const Turn& turn) {
   const Slot slot = m.agents.find(record.agent);
-  if (slot != kNoSlot) withhold(m, slot, turn);
+  if (slot != kNoSlot) stop_offering(m, slot, turn);
 }
 
 void on_durable(State& m, const AgentReactivated& record, const Turn& turn) {
@@ -95,9 +95,9 @@ void on_durable(State& m, const AgentDraining& record, const Turn& turn) {
   if (!std::exchange(m.agents[slot].draining, true)) {
     m.agents[slot].draining_since = start_of_drain(*known, turn.now);
   }
-  // This must happen before withhold() rescinds the inverse offers for maintenance.
-  ask_to_leave(m, slot, turn);
-  withhold(m, slot, turn);
+  // This must happen before stop_offering() rescinds the inverse offers for maintenance.
+  send_agent_drain_offers(m, slot, turn);
+  stop_offering(m, slot, turn);
   if (m.agents[slot].state != AgentState::Registered) return;
   drain_again(m, slot, turn);
 }
@@ -120,7 +120,7 @@ void recover_wishes(State& m, Slot slot, const Turn& turn) {
 
 void drain_again(State& m, Slot slot, const Turn& turn) {
   if (!m.agents[slot].draining) return;
-  ask_to_leave(m, slot, turn);
+  send_agent_drain_offers(m, slot, turn);
   send_drain(m, slot, turn);
   check_drained(m, slot, turn);
 }

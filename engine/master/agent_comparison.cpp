@@ -33,7 +33,7 @@ using Running = RegisterAgent::Running;
 // Copies into `record` the update, if any, for which the agent is still waiting for an
 // acknowledgement. The framework gets no newer update of the task until it has acknowledged that
 // update.
-void note_waiting(TaskRecord& record, const Running& running) {
+void copy_unacked_update(TaskRecord& record, const Running& running) {
   if (!running.status_uuid.valid()) return;
   record.status_uuid = running.status_uuid;
   record.status_state = running.status_state;
@@ -51,7 +51,7 @@ void add_reported_task(State& m, Slot agent, Slot framework, const Running& runn
                     .role = owner.place_of(info.role.empty() ? owner.default_role() : info.role),
                     .state = running.state,
                     .seen = true};
-  note_waiting(record, running);
+  copy_unacked_update(record, running);
   if (!is_terminal(running.state)) {
     m.allocator->occupy(owner.id, owner.roles[record.role], m.agents[agent].id, *info.resources,
                         turn.now);
@@ -62,14 +62,14 @@ void add_reported_task(State& m, Slot agent, Slot framework, const Running& runn
   }
   if (running.details) m.details[task] = running.details;
   if (owner.is_namespace() && is_terminal(running.state)) {
-    keep_room_of(m, task);
+    keep_resources_of(m, task);
     // Agents do not report executors that have ended. So keep the executor's resources when the
     // last task of its group is added.
     if (info.group && info.group->tasks.back() == info.name) {
-      keep_room_of(m, {.info = info.executor,
-                       .agent = agent,
-                       .framework = framework,
-                       .role = m.tasks[task].role});
+      keep_resources_of(m, {.info = info.executor,
+                            .agent = agent,
+                            .framework = framework,
+                            .role = m.tasks[task].role});
     }
   }
   // Tell the framework that the task is reachable again. Skip this if the task has ended but
@@ -92,10 +92,10 @@ void repeat_kill(State& m, Slot task, const Turn& turn) {
 // launch must start it. A listed executor is never started again, because a report of its exit may
 // be in flight and would release the resources of the new executor.
 bool starts_executor(const RegisterAgent& message, FrameworkId framework, const TaskInfo& task) {
-  const auto is_its = [&](const RegisterAgent::Hosted& one) {
+  const auto matches = [&](const RegisterAgent::Hosted& one) {
     return one.framework == framework && one.executor->name == task.executor->name;
   };
-  return task.executor && std::none_of(message.executors.begin(), message.executors.end(), is_its);
+  return task.executor && std::none_of(message.executors.begin(), message.executors.end(), matches);
 }
 
 // Handles a task that the master knows but the agent did not report. If the task is neither
@@ -119,7 +119,7 @@ void handle_unreported(State& m, Slot task, const RegisterAgent& message, Missed
     return;
   }
   if (!is_terminal(record.state)) {
-    record.missed = true;
+    record.missing_at_reregister = true;
     return missed.tasks.push_back({owner.id, record.info});
   }
   tell_of(m, task, record.state, StatusReason::Reconciliation, Text("Task is unknown to the agent"),
@@ -139,8 +139,8 @@ void add_completed_tasks(State& m, const std::vector<CompletedTask>& completed) 
   }
 }
 
-void compare(State& m, Slot agent, const RegisterAgent& message, bool was_given_up,
-             const Turn& turn) {
+void reconcile_tasks(State& m, Slot agent, const RegisterAgent& message, bool was_given_up,
+                     const Turn& turn) {
   std::vector<Slot> known;
   m.tasks.for_each(m.agents[agent].tasks, [&](Slot task) { known.push_back(task); });
   std::vector<FrameworkId> ended;
@@ -166,7 +166,7 @@ void compare(State& m, Slot agent, const RegisterAgent& message, bool was_given_
       continue;
     }
     if (std::exchange(m.tasks[task].seen, true)) continue;
-    note_waiting(m.tasks[task], running);
+    copy_unacked_update(m.tasks[task], running);
     const bool preempted = running.state == TaskState::Killed && preemption_of(m, task);
     if (preempted && m.tasks[task].status_state == TaskState::Killed)
       m.tasks[task].status_state = TaskState::Gone;
@@ -226,13 +226,13 @@ void complete_registration(State& m, Slot slot, const RegisterAgent& message, co
   turn.out.send(agent.session, AgentRegistered{agent.id, m.cluster});
   for (const Slot operation : reported.lost) say_operation(m, operation, turn);
   take_unreachable_tasks(m, agent.id);
-  compare(m, slot, message, std::exchange(agent.given_up, false), turn);
+  reconcile_tasks(m, slot, message, std::exchange(agent.given_up, false), turn);
   for (const Slot framework : end_allotments_on_agent(m, slot, turn.now)) {
     const FrameworkRecord& owner = m.frameworks[framework];
     if (owner.state != FrameworkState::Connected) continue;
     turn.out.send(owner.session, AgentFailure{agent.id});
   }
-  if (m.preemption) learn_preemptions(m, slot, message, awaited, turn.now);
+  if (m.preemption) inherit_preemptions(m, slot, message, awaited, turn.now);
   agent.restarted = false;
   drain_again(m, slot, turn);
 }

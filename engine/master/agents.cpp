@@ -24,26 +24,26 @@ namespace meseta::master {
 
 namespace {
 
-struct Fate {
+struct RemovalCause {
   TaskState state;
   StatusReason reason;
   OperationState operations;
   const char* message;
 };
 
-constexpr Fate kUnreachable{TaskState::Unreachable, StatusReason::AgentRemoved,
-                            OperationState::Unreachable, kAgentIsUnreachable};
-constexpr Fate kShutDown{TaskState::Gone, StatusReason::AgentRemoved,
-                         OperationState::GoneByOperator, "Agent was shut down"};
-constexpr Fate kLeft{TaskState::Lost, StatusReason::AgentRemoved, OperationState::GoneByOperator,
-                     "Agent unregistered"};
-constexpr Fate kReplaced{TaskState::Lost, StatusReason::AgentRemoved,
-                         OperationState::GoneByOperator,
-                         "A new agent registered at the same address"};
-constexpr Fate kGone{TaskState::GoneByOperator, StatusReason::AgentRemovedByOperator,
-                     OperationState::GoneByOperator, "Agent was marked gone"};
+constexpr RemovalCause kUnreachable{TaskState::Unreachable, StatusReason::AgentRemoved,
+                                    OperationState::Unreachable, kAgentIsUnreachable};
+constexpr RemovalCause kShutDown{TaskState::Gone, StatusReason::AgentRemoved,
+                                 OperationState::GoneByOperator, "Agent was shut down"};
+constexpr RemovalCause kLeft{TaskState::Lost, StatusReason::AgentRemoved,
+                             OperationState::GoneByOperator, "Agent unregistered"};
+constexpr RemovalCause kReplaced{TaskState::Lost, StatusReason::AgentRemoved,
+                                 OperationState::GoneByOperator,
+                                 "A new agent registered at the same address"};
+constexpr RemovalCause kGone{TaskState::GoneByOperator, StatusReason::AgentRemovedByOperator,
+                             OperationState::GoneByOperator, "Agent was marked gone"};
 
-void remove_work(State& m, Slot agent, const Fate& fate, const Turn& turn) {
+void remove_work(State& m, Slot agent, const RemovalCause& fate, const Turn& turn) {
   const Text message(fate.message);
   m.tasks.for_each(m.agents[agent].tasks, [&](Slot task) {
     // A task that has already ended needs no further update. Its framework has the terminal update,
@@ -61,7 +61,7 @@ void remove_work(State& m, Slot agent, const Fate& fate, const Turn& turn) {
 
 // Removes the agent's tasks, removes the agent from the allocator, and notifies all connected
 // frameworks.
-void remove_agent(State& m, Slot slot, const Fate& fate, const Turn& turn) {
+void remove_agent(State& m, Slot slot, const RemovalCause& fate, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
   if (agent.watched) turn.out.unwatch(agent.node);
   agent.watched = false;
@@ -79,7 +79,7 @@ void remove_agent(State& m, Slot slot, const Fate& fate, const Turn& turn) {
   }
 }
 
-void tell_unreachable_tasks_gone(State& m, AgentId agent, const Turn& turn) {
+void notify_unreachable_tasks_gone(State& m, AgentId agent, const Turn& turn) {
   for (const TaskId& task : take_unreachable_tasks(m, agent)) {
     const Slot framework = m.frameworks.find(task.framework);
     if (framework == kNoSlot) continue;
@@ -98,14 +98,14 @@ void tell_unreachable_tasks_gone(State& m, AgentId agent, const Turn& turn) {
 
 // Unlinks the agent from its process, so that later events from that process are not attributed to
 // this agent.
-void forget_process(State& m, Slot slot) {
+void unlink_process(State& m, Slot slot) {
   const NodeId node = std::exchange(m.agents[slot].node, {});
   if (node.valid()) m.agents.by_node.erase(node);
 }
 
 void release(State& m, Slot slot) {
   enter(m, slot, AgentState::Unreachable);
-  forget_process(m, slot);
+  unlink_process(m, slot);
   take_unreachable_tasks(m, m.agents[slot].id);
   m.replaced.erase(m.agents[slot].id);
   m.agents.release(slot);
@@ -186,9 +186,9 @@ void disarm_agent(State& m, Slot slot, const Turn& turn) {
 
 void shut_down_agent(State& m, Slot slot, std::string_view reason, const Turn& turn) {
   const AgentRecord& agent = m.agents[slot];
-  const bool told = agent.session.valid();
-  if (told) turn.out.send(agent.session, ShutdownAgent{Text(reason)});
-  store_unreachable(m, {.agent = agent.id, .since = turn.now, .shut_down = told}, turn);
+  const bool notified = agent.session.valid();
+  if (notified) turn.out.send(agent.session, ShutdownAgent{Text(reason)});
+  store_unreachable(m, {.agent = agent.id, .since = turn.now, .shut_down = notified}, turn);
 }
 
 void replace_agent_at(State& m, const AgentInfo& fresh, const Turn& turn) {
@@ -237,7 +237,7 @@ void on_durable(State& m, const AgentUnreachable& record, const Turn& turn) {
     keep_unreachable_tasks(m, slot);
   }
   remove_agent(m, slot, record.shut_down ? kShutDown : kUnreachable, turn);
-  if (record.shut_down) forget_process(m, slot);
+  if (record.shut_down) unlink_process(m, slot);
   forget_oldest(m, turn);
 }
 
@@ -262,7 +262,7 @@ void on_durable(State& m, const AgentGone& record, const Turn& turn) {
   // If the agent was unreachable, the frameworks have already been notified of its failure.
   const bool given_up = agent.state == AgentState::Unreachable;
   ++m.stats.agents_gone;
-  tell_unreachable_tasks_gone(m, agent.id, turn);
+  notify_unreachable_tasks_gone(m, agent.id, turn);
   if (!given_up) remove_agent(m, slot, kGone, turn);
   release(m, slot);
   stop_awaiting(m, turn);

@@ -9,9 +9,9 @@ namespace meseta::master {
 
 namespace {
 
-void arm_run(State& m, const Turn& turn) {
-  const Time next = m.kept_room.empty() ? m.allocator->next_run(turn.now).value_or(kTimeMax)
-                                        : m.elected + kDeclarationWait;
+void arm_allocation(State& m, const Turn& turn) {
+  const Time next = m.kept_resources.empty() ? m.allocator->next_run(turn.now).value_or(kTimeMax)
+                                             : m.elected + kDeclarationWait;
   if (next == m.run_armed) return;
   // The allocation run is due and its alarm is already due too, so there is no need to set it
   // again.
@@ -34,8 +34,8 @@ void arm_offers(State& m, const Turn& turn) {
 
 void arm_alarms(State& m, const Turn& turn) {
   if (!m.options.allocator.teams.empty()) rescind_for_teams(m, turn);
-  if (!m.kept_room.empty()) offer_kept_room(m, turn);
-  arm_run(m, turn);
+  if (!m.kept_resources.empty()) offer_kept_resources(m, turn);
+  arm_allocation(m, turn);
   arm_offers(m, turn);
   arm_calls(m, turn);
   if (m.preemption) arm_round(m, turn);

@@ -80,7 +80,7 @@ bool hold_part(State& m, Pool& pool, const AllotmentPart& asked, std::uint32_t n
                            .framework = bundle.framework,
                            .role = bundle.role,
                            .state = TaskState::Running},
-                .one = asked.task,
+                .task_info = asked.task,
                 .job = asked.job,
                 .first = asked.first + nth * asked.tasks,
                 .tasks = asked.tasks},

@@ -4,7 +4,7 @@ namespace meseta::master {
 
 namespace {
 
-MasterNews& add_task_news(State& m, MasterNews::Kind kind, Slot task, TaskState state) {
+MasterNews& add_task_event(State& m, MasterNews::Kind kind, Slot task, TaskState state) {
   const TaskRecord& record = m.tasks[task];
   const FrameworkRecord& owner = m.frameworks[record.framework];
   m.news.push_back({.kind = kind,
@@ -36,12 +36,12 @@ void announce_framework(State& m, MasterNews::Kind kind, Slot framework) {
 }
 
 void announce_task(State& m, Slot task) {
-  if (m.keeps_news) add_task_news(m, MasterNews::Kind::TaskAdded, task, m.tasks[task].state);
+  if (m.keeps_news) add_task_event(m, MasterNews::Kind::TaskAdded, task, m.tasks[task].state);
 }
 
 void announce_update(State& m, Slot task, const StatusUpdate& status) {
   if (!m.keeps_news) return;
-  StatusUpdate& kept = add_task_news(m, MasterNews::Kind::TaskUpdated, task, status.state).status;
+  StatusUpdate& kept = add_task_event(m, MasterNews::Kind::TaskUpdated, task, status.state).status;
   kept = status;
   kept.latest_state = m.tasks[task].state;
   // Strip the update's data, which only the framework may see.
@@ -50,7 +50,7 @@ void announce_update(State& m, Slot task, const StatusUpdate& status) {
 
 void announce_state(State& m, Slot task, TaskState state, StatusReason reason, Time now) {
   if (!m.keeps_news || is_terminal(m.tasks[task].state) || m.tasks[task].state == state) return;
-  StatusUpdate& status = add_task_news(m, MasterNews::Kind::TaskUpdated, task, state).status;
+  StatusUpdate& status = add_task_event(m, MasterNews::Kind::TaskUpdated, task, state).status;
   status.reason = reason;
   status.timestamp = now;
 }

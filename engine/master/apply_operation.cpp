@@ -24,7 +24,7 @@ constexpr std::array kOperationTypes{"LAUNCH", "LAUNCH_GROUP", "RESERVE",     "U
                                      "CREATE", "DESTROY",      "GROW_VOLUME", "SHRINK_VOLUME"};
 static_assert(kOperationTypes.size() == std::variant_size_v<Operation::Content>);
 
-OperationCaller converter_of(const FrameworkRecord& framework, std::uint16_t role) {
+OperationCaller operation_caller_of(const FrameworkRecord& framework, std::uint16_t role) {
   return {.role = framework.roles[role],
           .principal = framework.info->principal,
           .capabilities = framework.info->capabilities};
@@ -45,7 +45,7 @@ Result<Conversion> checked_conversion(State& m, const Bundle& bundle, const Oper
     return tl::unexpected(std::move(allowed.error()));
   }
   auto conversion =
-      conversion_of(operation, converter_of(framework, bundle.role),
+      conversion_of(operation, operation_caller_of(framework, bundle.role),
                     {bundle.remainder, m.allocator->total(m.agents[bundle.agent].id)});
   if (!conversion) return conversion;
   if (!bundle.remainder.contains(conversion->from)) {
@@ -63,7 +63,7 @@ Result<Conversion> checked_conversion(State& m, const Bundle& bundle, const Oper
 
 // Rescinds all other offers of the shared volumes in `from`. Returns `from` with the use count of
 // each shared volume set to the number of copies in the bundle.
-Resources all_of(State& m, const Bundle& bundle, const Resources& from, const Turn& turn) {
+Resources reclaim_shared(State& m, const Bundle& bundle, const Resources& from, const Turn& turn) {
   Resources all = from.non_shared();
   for (Resource volume : from.shared().list()) {
     rescind_offers(m, offers_of(m, bundle.agent, volume), turn);
@@ -83,7 +83,7 @@ void apply_operation(State& m, Bundle& bundle, const Operation& operation, const
     return drop_operation(m, bundle.framework, agent, operation, conversion.error().message, turn);
   }
   auto& [from, to] = *conversion;
-  const Resources all = all_of(m, bundle, from, turn);
+  const Resources all = reclaim_shared(m, bundle, from, turn);
   m.allocator->convert(framework.id, framework.roles[bundle.role], agent, all, to);
   rescind_for_reserved(m, reserver_of_bundle(m, bundle), to, turn);
   bundle.total -= all;

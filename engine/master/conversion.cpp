@@ -39,14 +39,14 @@ Check each_entry(std::string_view field, const Resources& resources, EntryCheck&
 
 // For a `gpus` entry, returns the entry with specific cards assigned from `held`, if `held` has
 // cards. Any other entry is returned unchanged.
-Result<Resource> entry_named(const Resource& entry, const Resources& held) {
+Result<Resource> with_assigned_cards(const Resource& entry, const Resources& held) {
   if (!entry.name.is(KnownName::Gpus)) return entry;
   auto assigned = Resources(entry).assign_cards(held);
   if (!assigned) return tl::unexpected(std::move(assigned.error()));
   return assigned->list().front();
 }
 
-Resource popped(Resource entry) {
+Resource without_last_reservation(Resource entry) {
   ReservationStack stack = *entry.reservations;
   stack.pop_back();
   entry.reservations = stack.empty() ? nullptr : make_ref(std::move(stack));
@@ -60,12 +60,12 @@ bool is_dynamic(const Resource& entry) {
 // Builds a conversion from each entry of `resources`. `before(entry)` returns the entry's current
 // form, to which GPU cards are then assigned. `after(entry, current)` returns its new form.
 template <class Before, class After>
-Result<Conversion> entry_by_entry(std::string_view field, const Resources& resources,
-                                  const Resources& held, Before&& before, After&& after) {
+Result<Conversion> convert_each(std::string_view field, const Resources& resources,
+                                const Resources& held, Before&& before, After&& after) {
   Conversion conversion;
   Resources left = held;
   for (const Resource& entry : resources.list()) {
-    auto given = entry_named(before(entry), left);
+    auto given = with_assigned_cards(before(entry), left);
     if (!given) return refuse(std::string(field) + ": " + given.error().message);
     conversion.from.add(*given);
     conversion.to.add(after(entry, *given));
@@ -75,12 +75,12 @@ Result<Conversion> entry_by_entry(std::string_view field, const Resources& resou
   return conversion;
 }
 
-Resource reserved_by(const Ref<ReservationStack>& stack, Resource entry) {
+Resource with_reservations(const Ref<ReservationStack>& stack, Resource entry) {
   entry.reservations = stack;
   return entry;
 }
 
-Check no_volume(const Resource& entry) {
+Check check_no_volume(const Resource& entry) {
   if (!entry.persistent_volume()) return {};
   return refuse("is a persistent volume; destroy it first");
 }
@@ -90,7 +90,7 @@ Check has_dynamic_reservation(const Resource& entry) {
   return refuse("is not dynamically reserved; expected a reservation of type DYNAMIC");
 }
 
-Check no_other_principal(std::string_view what, const Text& principal, const OperationCaller& by) {
+Check check_principal(std::string_view what, const Text& principal, const OperationCaller& by) {
   if (principal == by.principal) return {};
   return refuse("has the " + std::string(what) + " principal '" + principal.str() +
                 "'; expected the framework's principal '" + by.principal.str() + "'");
@@ -98,15 +98,15 @@ Check no_other_principal(std::string_view what, const Text& principal, const Ope
 
 Check may_reserve(const Resource& entry, const OperationCaller& by) {
   TRY(has_dynamic_reservation(entry));
-  TRY(no_volume(entry));
+  TRY(check_no_volume(entry));
   if (by.is_operator) return {};
-  const Reservation& made = entry.reservations->back();
-  if (made.role != by.role && !is_ancestor(by.role.view(), made.role.view())) {
-    return refuse("is reserved for the role '" + made.role.str() +
+  const Reservation& reservation = entry.reservations->back();
+  if (reservation.role != by.role && !is_ancestor(by.role.view(), reservation.role.view())) {
+    return refuse("is reserved for the role '" + reservation.role.str() +
                   "'; expected the role of the offers, '" + by.role.str() +
                   "', or a role below it");
   }
-  TRY(no_other_principal("reservation", made.principal, by));
+  TRY(check_principal("reservation", reservation.principal, by));
   if (entry.reservations->size() > 1 && !by.capabilities.reservation_refinement) {
     return refuse(
         "refines a reservation; the framework needs the capability RESERVATION_REFINEMENT");
@@ -115,7 +115,7 @@ Check may_reserve(const Resource& entry, const OperationCaller& by) {
 }
 
 // Returns the length of the common prefix of two reservation stacks.
-std::size_t in_common(const ReservationStack& a, const ReservationStack& b) {
+std::size_t common_prefix_size(const ReservationStack& a, const ReservationStack& b) {
   const auto [end, other] = std::mismatch(a.begin(), a.end(), b.begin(), b.end());
   return static_cast<std::size_t>(end - a.begin());
 }
@@ -126,7 +126,7 @@ ReservationStack stack_of(const Resource& entry) {
 
 // Checks a RESERVE that has a `source`, and so replaces existing reservations. All entries of
 // `source` must have the same reservation stack, and so must all entries of `resources`.
-Check replaces(const Operation::Reserve& wanted) {
+Check check_replacement(const Operation::Reserve& wanted) {
   const ReservationStack before = stack_of(wanted.source.list().front());
   const ReservationStack after = stack_of(wanted.resources.list().front());
   const auto has = [](const ReservationStack& stack) {
@@ -140,7 +140,7 @@ Check replaces(const Operation::Reserve& wanted) {
   if (before == after) {
     return refuse("reserve.source: already reserved as in reserve.resources; expected a change");
   }
-  const std::size_t common = in_common(before, after);
+  const std::size_t common = common_prefix_size(before, after);
   for (std::size_t i = common; i < before.size(); ++i) {
     if (before[i].type == ReservationType::Static) {
       return refuse("reserve.resources: lacks the static reservation for the role '" +
@@ -169,19 +169,19 @@ Result<Conversion> convert(const Operation::Reserve& wanted, const OperationCall
   }
   if (!fine) return tl::unexpected(std::move(fine.error()));
   if (wanted.source.empty()) {
-    return entry_by_entry("reserve.resources", wanted.resources, on.held, popped,
-                          [](const Resource& entry, const Resource& given) {
-                            return reserved_by(entry.reservations, given);
-                          });
+    return convert_each("reserve.resources", wanted.resources, on.held, without_last_reservation,
+                        [](const Resource& entry, const Resource& given) {
+                          return with_reservations(entry.reservations, given);
+                        });
   }
   fine = valid_field("reserve.source", wanted.source);
-  if (fine) fine = each_entry("reserve.source", wanted.source, no_volume);
-  if (fine) fine = replaces(wanted);
+  if (fine) fine = each_entry("reserve.source", wanted.source, check_no_volume);
+  if (fine) fine = check_replacement(wanted);
   if (!fine) return tl::unexpected(std::move(fine.error()));
   const Ref<ReservationStack> stack = wanted.resources.list().front().reservations;
-  return entry_by_entry(
+  return convert_each(
       "reserve.source", wanted.source, on.held, [](const Resource& entry) { return entry; },
-      [&](const Resource&, const Resource& given) { return reserved_by(stack, given); });
+      [&](const Resource&, const Resource& given) { return with_reservations(stack, given); });
 }
 
 Result<Conversion> convert(const Operation::Unreserve& wanted, const OperationCaller&,
@@ -190,13 +190,13 @@ Result<Conversion> convert(const Operation::Unreserve& wanted, const OperationCa
   if (fine) {
     fine = each_entry("unreserve.resources", wanted.resources, [](const Resource& entry) -> Check {
       TRY(has_dynamic_reservation(entry));
-      return no_volume(entry);
+      return check_no_volume(entry);
     });
   }
   if (!fine) return tl::unexpected(std::move(fine.error()));
-  return entry_by_entry(
+  return convert_each(
       "unreserve.resources", wanted.resources, on.held, [](const Resource& entry) { return entry; },
-      [](const Resource&, const Resource& given) { return popped(given); });
+      [](const Resource&, const Resource& given) { return without_last_reservation(given); });
 }
 
 Check is_volume_listed_once(const Resource& entry) {
@@ -223,7 +223,7 @@ Check may_create(const Resource& entry, const OperationCaller& by, const Operati
         "has the persistence id of a volume that its role has on the agent; expected an unused id");
   }
   if (by.is_operator) return {};
-  TRY(no_other_principal("volume", entry.disk->persistence_principal, by));
+  TRY(check_principal("volume", entry.disk->persistence_principal, by));
   if (entry.shared && !by.capabilities.shared_resources) {
     return refuse("is shared; the framework needs the capability SHARED_RESOURCES");
   }
@@ -255,7 +255,7 @@ Result<Conversion> convert(const Operation::Destroy& wanted, const OperationCall
 }
 
 // Checks that `volume` is a single persistent volume that can be resized.
-Check resizable(std::string_view field, const Resources& volume) {
+Check check_resizable(std::string_view field, const Resources& volume) {
   TRY(valid_field(field, volume));
   if (volume.entries() != 1) {
     return refuse(std::string(field) + ": " + std::to_string(volume.entries()) +
@@ -271,7 +271,7 @@ Check resizable(std::string_view field, const Resources& volume) {
 
 Result<Conversion> convert(const Operation::GrowVolume& wanted, const OperationCaller&,
                            const OperationTarget&) {
-  Check fine = resizable("grow_volume.volume", wanted.volume);
+  Check fine = check_resizable("grow_volume.volume", wanted.volume);
   if (fine) fine = valid_field("grow_volume.addition", wanted.addition);
   if (!fine) return tl::unexpected(std::move(fine.error()));
   const Resource volume = wanted.volume.list().front();
@@ -292,7 +292,7 @@ Result<Conversion> convert(const Operation::GrowVolume& wanted, const OperationC
 
 Result<Conversion> convert(const Operation::ShrinkVolume& wanted, const OperationCaller&,
                            const OperationTarget&) {
-  if (auto fine = resizable("shrink_volume.volume", wanted.volume); !fine) {
+  if (auto fine = check_resizable("shrink_volume.volume", wanted.volume); !fine) {
     return tl::unexpected(std::move(fine.error()));
   }
   Resource volume = wanted.volume.list().front();

@@ -12,41 +12,41 @@ namespace {
 
 constexpr std::size_t kDeclaredServicesMax = 1'000;
 
-void keep_room(State& m, const FrameworkRecord& framework, KeptRoom room) {
-  const DeclaredService* const service = declared_service(framework, room.name.view());
-  if (room.resources.empty() ||
+void keep_resources(State& m, const FrameworkRecord& framework, KeptResources kept) {
+  const DeclaredService* const service = declared_service(framework, kept.name.view());
+  if (kept.resources.empty() ||
       (framework.services && (service == nullptr || !service->keeps_room)))
     return;
-  room.framework = framework.id;
-  m.kept_room.push_back(std::move(room));
+  kept.framework = framework.id;
+  m.kept_resources.push_back(std::move(kept));
 }
 
-void make_kept_offer(State& m, const KeptRoom& room, Slot slot, const Turn& turn) {
+void make_kept_offer(State& m, const KeptResources& kept, Slot slot, const Turn& turn) {
   FrameworkRecord& framework = m.frameworks[slot];
-  const DeclaredService* const service = declared_service(framework, room.name.view());
-  const Slot host = m.agents.find(room.agent);
+  const DeclaredService* const service = declared_service(framework, kept.name.view());
+  const Slot host = m.agents.find(kept.agent);
   if (service == nullptr || !service->keeps_room || !framework.active() || host == kNoSlot) return;
   AgentRecord& agent = m.agents[host];
-  const Text& role = framework.roles[room.role];
+  const Text& role = framework.roles[kept.role];
   const std::vector<Text>& roles = framework.info->roles;
-  const Resources resources = m.allocator->with_better_cards(room.agent, room.resources);
+  const Resources resources = m.allocator->with_better_cards(kept.agent, kept.resources);
   if (agent.state != AgentState::Registered ||
       std::find(roles.begin(), roles.end(), role) == roles.end() ||
-      !m.allocator->offer(framework.id, role, room.agent, resources, turn.now)) {
+      !m.allocator->offer(framework.id, role, kept.agent, resources, turn.now)) {
     return;
   }
   const OfferTable::Number number = m.offers.make({.resources = resources,
                                                    .made = turn.now,
                                                    .agent = host,
                                                    .framework = slot,
-                                                   .role = room.role,
-                                                   .priority = room.priority.value_or(kNoPriority),
-                                                   .kept = true});
+                                                   .role = kept.role,
+                                                   .priority = kept.priority.value_or(kNoPriority),
+                                                   .for_replacement = true});
   append<&OfferRecord::of_agent>(m.offers, agent.offers, number);
   append<&OfferRecord::of_framework>(m.offers, framework.offers, number);
   ++m.stats.offers_made;
   const Offer offer{.id = m.offers.id(number),
-                    .agent = room.agent,
+                    .agent = kept.agent,
                     .info = agent.info,
                     .role = role,
                     .resources = resources,
@@ -69,7 +69,7 @@ void on(State& m, const DeclareServices& call, Slot framework, const Turn& turn)
   }
   m.frameworks[framework].services = all;
   m.has_services = m.has_services || !all.empty();
-  tell_of_drains(m, framework, turn);
+  notify_of_drains(m, framework, turn);
 }
 
 const DeclaredService* declared_service(const FrameworkRecord& framework, std::string_view task) {
@@ -88,32 +88,32 @@ bool is_healthy_instance(const State& m, Slot task) {
       name.find('.') != name.rfind('.') || m.agents[record.agent].state != AgentState::Registered) {
     return false;
   }
-  const Ref<Supervision>& terms = record.info->supervision;
-  if (!terms || terms->health.kind == CheckKind::None) return true;
+  const Ref<Supervision>& supervision = record.info->supervision;
+  if (!supervision || supervision->health.kind == CheckKind::None) return true;
   const Ref<StatusDetails>* const details = m.details.find(task);
   return details != nullptr && *details && (*details)->healthy.value_or(false);
 }
 
-void keep_room_of(State& m, Slot task) {
+void keep_resources_of(State& m, Slot task) {
   if (preemption_of(m, task)) return;
   const TaskRecord& record = m.tasks[task];
-  keep_room(m, m.frameworks[record.framework],
-            {record.name, m.agents[record.agent].id, record.role, *record.info->resources,
-             record.info->priority});
+  keep_resources(m, m.frameworks[record.framework],
+                 {record.name, m.agents[record.agent].id, record.role, *record.info->resources,
+                  record.info->priority});
 }
 
-void keep_room_of(State& m, const ExecutorRecord& executor) {
-  keep_room(
+void keep_resources_of(State& m, const ExecutorRecord& executor) {
+  keep_resources(
       m, m.frameworks[executor.framework],
       {executor.info->name, m.agents[executor.agent].id, executor.role, executor.info->resources});
 }
 
-void offer_kept_room(State& m, const Turn& turn) {
-  std::erase_if(m.kept_room, [&](const KeptRoom& room) {
-    const Slot slot = m.frameworks.find(room.framework);
+void offer_kept_resources(State& m, const Turn& turn) {
+  std::erase_if(m.kept_resources, [&](const KeptResources& kept) {
+    const Slot slot = m.frameworks.find(kept.framework);
     if (slot == kNoSlot) return true;
     if (!m.frameworks[slot].services && turn.now < m.elected + kDeclarationWait) return false;
-    make_kept_offer(m, room, slot, turn);
+    make_kept_offer(m, kept, slot, turn);
     return true;
   });
 }

@@ -33,10 +33,10 @@ void on(State& m, const DeclareServices& call, Slot framework, const Turn& turn)
 
 // Sets aside the resources of a namespace's task or executor that has ended, so that they are
 // offered to the same framework first. This applies only to services with `keeps_room`.
-void keep_room_of(State& m, Slot task);
-void keep_room_of(State& m, const ExecutorRecord& executor);
-// Offers the resources in State::kept_room to their frameworks. It is called after each event while
-// that list is not empty.
-void offer_kept_room(State& m, const Turn& turn);
+void keep_resources_of(State& m, Slot task);
+void keep_resources_of(State& m, const ExecutorRecord& executor);
+// Offers the resources in State::kept_resources to their frameworks. It is called after each event
+// while that list is not empty.
+void offer_kept_resources(State& m, const Turn& turn);
 
 }  // namespace meseta::master

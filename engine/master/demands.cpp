@@ -63,13 +63,13 @@ void add_copies(Bundle& bundle, const OfferRecord& offer) {
     if (known.copies.shape != offer.shape) continue;
     known.copies.offered += offer.copies;
     known.priority = std::max(known.priority, offer.priority);
-    known.held = known.held || offer.held;
+    known.held = known.held || offer.from_preemption;
     return;
   }
   bundle.shapes.push_back({{offer.shape, offer.copies},
                            part_of(offer.resources, offer.copies),
                            offer.priority,
-                           offer.held});
+                           offer.from_preemption});
 }
 
 void take_copy(Bundle& bundle, const Resources& launched) { taken_copy(bundle, launched); }

@@ -62,9 +62,9 @@ void on(State& m, const Alarm& alarm, const Turn& turn) {
     case AlarmKind::Agent:
       return agent_overdue(m, AgentId::from_word(alarm.owner), turn);
     case AlarmKind::Suspect:
-      return suspect_due(m, AgentId::from_word(alarm.owner), turn);
+      return on_suspect_alarm(m, AgentId::from_word(alarm.owner), turn);
     case AlarmKind::Drain:
-      return drain_delay_over(m, AgentId::from_word(alarm.owner), turn);
+      return on_drain_alarm(m, AgentId::from_word(alarm.owner), turn);
     case AlarmKind::Framework:
       return framework_overdue(m, FrameworkId::from_word(alarm.owner), turn);
     case AlarmKind::Recovery:
@@ -74,7 +74,7 @@ void on(State& m, const Alarm& alarm, const Turn& turn) {
     case AlarmKind::LostAgent:
       return removal_due(m, turn);
     case AlarmKind::Preemption:
-      if (m.preemption) make_round(m, turn);
+      if (m.preemption) run_round(m, turn);
   }
 }
 

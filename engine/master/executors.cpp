@@ -51,8 +51,7 @@ bool is_needed(const State& m, const ExecutorRecord& executor) {
 }
 
 // Removes an executor that has ended, and notifies its framework if the framework is connected.
-void give_up_executor(State& m, Slot executor, std::optional<std::int32_t> status,
-                      const Turn& turn) {
+void end_executor(State& m, Slot executor, std::optional<std::int32_t> status, const Turn& turn) {
   const ExecutorRecord& record = m.executors[executor];
   const FrameworkRecord& framework = m.frameworks[record.framework];
   if (framework.state == FrameworkState::Connected) {
@@ -64,7 +63,7 @@ void give_up_executor(State& m, Slot executor, std::optional<std::int32_t> statu
 
 // Forwards a message to an executor of this framework, if its agent is registered.
 template <class Call>
-void pass_on(State& m, Call call, Slot framework, const Turn& turn) {
+void forward_to_executor(State& m, Call call, Slot framework, const Turn& turn) {
   const Slot agent = m.agents.find(call.agent);
   if (agent == kNoSlot || m.agents[agent].state != AgentState::Registered) {
     ++m.stats.ignored;
@@ -99,7 +98,7 @@ void add_executor(State& m, ExecutorRecord record, Time now) {
   m.allocated += taken_by_executor(record);
   const Slot agent = record.agent;
   const Slot framework = record.framework;
-  m.agents[agent].described_bytes += record.info->payload.size();
+  m.agents[agent].payload_bytes += record.info->payload.size();
   const Slot executor = m.executors.make(std::move(record));
   append<&ExecutorRecord::of_agent>(m.executors, m.agents[agent].executors, executor);
   append<&ExecutorRecord::of_framework>(m.executors, m.frameworks[framework].executors, executor);
@@ -109,9 +108,9 @@ void add_executor(State& m, ExecutorRecord record, Time now) {
 void remove_executor(State& m, Slot executor, Time now) {
   const ExecutorRecord& record = m.executors[executor];
   const FrameworkRecord& framework = m.frameworks[record.framework];
-  if (framework.is_namespace()) keep_room_of(m, record);
+  if (framework.is_namespace()) keep_resources_of(m, record);
   m.allocated -= taken_by_executor(record);
-  m.agents[record.agent].described_bytes -= record.info->payload.size();
+  m.agents[record.agent].payload_bytes -= record.info->payload.size();
   m.allocator->release(framework.id, framework.roles[record.role], m.agents[record.agent].id,
                        record.info->resources, now);
   unlink<&ExecutorRecord::of_agent>(m.executors, m.agents[record.agent].executors, executor);
@@ -133,7 +132,8 @@ void remove_executors_of_framework(State& m, Slot framework, Time now) {
 }
 
 bool is_launched_again(const State& m, const TaskRecord& task) {
-  if (task.state != TaskState::Staging || task.info->group || task.missed) return false;
+  if (task.state != TaskState::Staging || task.info->group || task.missing_at_reregister)
+    return false;
   const AgentRecord& agent = m.agents[task.agent];
   if (agent.restarted && !m.frameworks[task.framework].info->checkpoint) return false;
   const Ref<ExecutorInfo>& executor = task.info->executor;
@@ -174,30 +174,30 @@ void compare_executors(State& m, Slot agent, const RegisterAgent& message, const
   for_each<&ExecutorRecord::of_agent>(m.executors, m.agents[agent].executors, [&](Slot executor) {
     ExecutorRecord& record = m.executors[executor];
     const bool seen = std::exchange(record.seen, false);
-    if (!seen && !is_needed(m, record)) give_up_executor(m, executor, std::nullopt, turn);
+    if (!seen && !is_needed(m, record)) end_executor(m, executor, std::nullopt, turn);
   });
 }
 
 void on(State& m, const ExitedExecutor& message, Slot agent, const Turn& turn) {
   // Ignore the message if the agent is not registered. Its RegisterAgent message lists its
   // executors.
-  const bool heard = m.agents[agent].state == AgentState::Registered;
-  const Slot framework = heard ? m.frameworks.find(message.framework) : kNoSlot;
+  const bool is_registered = m.agents[agent].state == AgentState::Registered;
+  const Slot framework = is_registered ? m.frameworks.find(message.framework) : kNoSlot;
   const Slot executor =
       framework == kNoSlot ? kNoSlot : find_executor(m, agent, framework, message.executor);
   if (executor == kNoSlot) {
     ++m.stats.ignored;
     return;
   }
-  give_up_executor(m, executor, message.status, turn);
+  end_executor(m, executor, message.status, turn);
 }
 
 void on(State& m, const ShutdownExecutor& call, Slot framework, const Turn& turn) {
-  pass_on(m, call, framework, turn);
+  forward_to_executor(m, call, framework, turn);
 }
 
 void on(State& m, const MessageToExecutor& call, Slot framework, const Turn& turn) {
-  pass_on(m, call, framework, turn);
+  forward_to_executor(m, call, framework, turn);
 }
 
 void on(State& m, const MessageToFramework& message, Slot agent, const Turn& turn) {

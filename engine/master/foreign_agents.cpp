@@ -7,20 +7,20 @@ namespace meseta::master {
 
 std::string why_foreign(const State& m, const RegisterAgent& message) {
   if (!m.cluster.valid() || !message.agent.valid() || !message.info) return {};
-  const ClusterId its = message.cluster.valid() ? message.cluster : message.agent.cluster;
-  if (its.valid() && its != m.cluster) {
-    std::string why = "The agent belongs to cluster " + to_string(its) +
+  const ClusterId agent_cluster = message.cluster.valid() ? message.cluster : message.agent.cluster;
+  if (agent_cluster.valid() && agent_cluster != m.cluster) {
+    std::string why = "The agent belongs to cluster " + to_string(agent_cluster) +
                       ", and this master to cluster " + to_string(m.cluster);
     if (!m.registry.agents().empty() || !m.registry.frameworks().empty()) return why;
-    why += ", whose registry is empty. If it replaces the master of " + to_string(its) +
-           ", start it with --cluster-id " + to_string(its);
+    why += ", whose registry is empty. If it replaces the master of " + to_string(agent_cluster) +
+           ", start it with --cluster-id " + to_string(agent_cluster);
     return why;
   }
   const Slot slot = m.agents.find(message.agent);
   if (slot == kNoSlot) return {};
   // An agent of this cluster may move to another address and keep its id, if no agent with that id
   // is connected.
-  if (its.valid() && !m.agents[slot].session.valid()) return {};
+  if (agent_cluster.valid() && !m.agents[slot].session.valid()) return {};
   const AgentInfo& known = *m.agents[slot].info;
   const AgentInfo& info = *message.info;
   if (known.hostname == info.hostname && known.port == info.port) return {};

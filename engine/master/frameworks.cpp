@@ -25,7 +25,7 @@ namespace {
 
 // Returns the FrameworkInfo to use when a framework resubscribes with `wanted`. Changes to its user
 // and to its checkpoint setting are ignored.
-Ref<FrameworkInfo> changed(const Ref<FrameworkInfo>& old, const Ref<FrameworkInfo>& wanted) {
+Ref<FrameworkInfo> merged_info(const Ref<FrameworkInfo>& old, const Ref<FrameworkInfo>& wanted) {
   if (!old || is_guessed(*old)) return wanted;
   if (*old == *wanted) return old;
   FrameworkInfo info = *wanted;
@@ -42,8 +42,8 @@ void arm(State& m, Slot slot, Duration timeout, const Turn& turn) {
   if (timeout > m.options.failover_timeout_max && framework.next->drain_delay > Duration{}) return;
   framework.armed = true;
   turn.arm(AlarmKind::Framework, framework.id.word(),
-           turn.now + wait_for(m.options.externals, framework.id,
-                               std::min(timeout, m.options.failover_timeout_max)));
+           turn.now + timeout_for(m.options.externals, framework.id,
+                                  std::min(timeout, m.options.failover_timeout_max)));
 }
 
 void attach_framework(State& m, Slot slot, const Turn& turn) {
@@ -59,7 +59,8 @@ void attach_framework(State& m, Slot slot, const Turn& turn) {
   m.sessions.insert(session, {Peer::Side::Framework, slot});
 }
 
-Allocator::Subscription terms(const FrameworkRecord& framework, std::span<const Text> suppressed) {
+Allocator::Subscription subscription_of(const FrameworkRecord& framework,
+                                        std::span<const Text> suppressed) {
   return {.framework = framework.id,
           .name = framework.info->name,
           .roles = framework.info->roles,
@@ -104,16 +105,16 @@ void correct_roles(State& m, Slot slot, Time now) {
 
 // Applies the framework's new FrameworkInfo once it is durable. The framework is added to or
 // updated in the allocator, but is not activated.
-void adopt(State& m, Slot slot, std::span<const Text> suppressed, Time now) {
+void apply_info(State& m, Slot slot, std::span<const Text> suppressed, Time now) {
   FrameworkRecord& framework = m.frameworks[slot];
   const bool fresh = !framework.info;
   const bool guessed = !fresh && is_guessed(*framework.info);
   replace_info(m, framework);
   framework.state = FrameworkState::Disconnected;
   if (fresh) {
-    m.allocator->add_framework(terms(framework, suppressed));
+    m.allocator->add_framework(subscription_of(framework, suppressed));
   } else {
-    m.allocator->update_framework(terms(framework, suppressed));
+    m.allocator->update_framework(subscription_of(framework, suppressed));
   }
   announce_framework(
       m, fresh ? MasterNews::Kind::FrameworkAdded : MasterNews::Kind::FrameworkUpdated, slot);
@@ -123,10 +124,10 @@ void adopt(State& m, Slot slot, std::span<const Text> suppressed, Time now) {
 // Applies `info`, which has just become durable, although a newer FrameworkInfo is still being
 // stored. This happens if a framework subscribes while the master is readmitting it from an agent's
 // report. The reported tasks need a FrameworkInfo in the meantime.
-void adopt_early(State& m, Slot slot, const Ref<FrameworkInfo>& info, Time now) {
+void apply_interim_info(State& m, Slot slot, const Ref<FrameworkInfo>& info, Time now) {
   FrameworkRecord& framework = m.frameworks[slot];
   const Ref<FrameworkInfo> next = std::exchange(framework.next, info);
-  adopt(m, slot, {}, now);
+  apply_info(m, slot, {}, now);
   framework.next = next;
   framework.state = FrameworkState::Subscribing;
 }
@@ -134,13 +135,13 @@ void adopt_early(State& m, Slot slot, const Ref<FrameworkInfo>& info, Time now) 
 void connect(State& m, Slot slot, const Turn& turn) {
   FrameworkRecord& framework = m.frameworks[slot];
   const Body subscription = std::exchange(framework.subscription, Body{});
-  adopt(m, slot, subscription.as<Subscribe>().suppressed_roles, turn.now);
+  apply_info(m, slot, subscription.as<Subscribe>().suppressed_roles, turn.now);
   framework.state = FrameworkState::Connected;
   framework.deactivated = false;
   m.allocator->activate_framework(framework.id);
   ++m.stats.frameworks_subscribed;
   turn.out.send(framework.session, Subscribed{framework.id});
-  tell_of_drains(m, slot, turn);
+  notify_of_drains(m, slot, turn);
 }
 
 void stage_framework(State& m, Slot slot, const Turn& turn) {
@@ -177,10 +178,11 @@ void complete_update(State& m, Slot slot, const Turn& turn) {
   const Body subscription = std::exchange(framework.subscription, Body{});
   rescind_offers_of_left_roles(m, slot, turn);
   replace_info(m, framework);
-  m.allocator->update_framework(terms(framework, subscription.as<Subscribe>().suppressed_roles));
+  m.allocator->update_framework(
+      subscription_of(framework, subscription.as<Subscribe>().suppressed_roles));
   announce_framework(m, MasterNews::Kind::FrameworkUpdated, slot);
   if (framework.session.valid()) turn.out.send(framework.session, Subscribed{framework.id});
-  tell_of_drains(m, slot, turn);
+  notify_of_drains(m, slot, turn);
 }
 
 void subscribe_new(State& m, FrameworkId id, const Subscribe& call, const Turn& turn) {
@@ -200,16 +202,16 @@ void learn_principal(State& m, Slot slot, const Text& principal) {
   framework.caller = m.limiter->enter(principal);
 }
 
-void subscribe_again(State& m, Slot slot, const Subscribe& call, const Turn& turn) {
+void resubscribe(State& m, Slot slot, const Subscribe& call, const Turn& turn) {
   FrameworkRecord& framework = m.frameworks[slot];
   // An agent of an earlier release may have reported the framework without its cluster.
   if (call.framework.cluster == m.cluster) framework.id.cluster = m.cluster;
-  const Ref<FrameworkInfo> next = changed(framework.info, call.info);
+  const Ref<FrameworkInfo> next = merged_info(framework.info, call.info);
   const bool storing = framework.storing();
   const bool repeated = framework.session == turn.event.session && !framework.deactivated;
   if (repeated && !storing && next.same(framework.info)) {
     // Nothing has to be stored, but the suppressed roles may have changed.
-    m.allocator->update_framework(terms(framework, call.suppressed_roles));
+    m.allocator->update_framework(subscription_of(framework, call.suppressed_roles));
     return turn.out.send(framework.session, Subscribed{framework.id});
   }
   // The framework's calls are served with its old info until the new info is durable.
@@ -312,7 +314,7 @@ void on(State& m, const Subscribe& call, const Turn& turn) {
     learn_principal(m, slot, call.info->principal);
   }
   if (removing) return await_removal(m, slot, turn);
-  subscribe_again(m, slot, call, turn);
+  resubscribe(m, slot, call, turn);
 }
 
 void on_durable(State& m, const FrameworkAdmitted& record, const Turn& turn) {
@@ -322,7 +324,7 @@ void on_durable(State& m, const FrameworkAdmitted& record, const Turn& turn) {
   if (!framework.storing() || framework.state == FrameworkState::Removing) return;
   // The framework has subscribed again with a different info since this record was written.
   if (*framework.next != *record.info) {
-    if (m.cluster.valid() && !framework.info) adopt_early(m, slot, record.info, turn.now);
+    if (m.cluster.valid() && !framework.info) apply_interim_info(m, slot, record.info, turn.now);
     return;
   }
   if (framework.state != FrameworkState::Subscribing) return complete_update(m, slot, turn);
@@ -333,9 +335,10 @@ void on_durable(State& m, const FrameworkAdmitted& record, const Turn& turn) {
   // so cannot resubscribe, which is why it is removed.
   const Body subscription = std::exchange(framework.subscription, Body{});
   const bool readmitted = !subscription;
-  const bool told = framework.info || readmitted || subscription.as<Subscribe>().framework.valid();
-  adopt(m, slot, {}, turn.now);
-  if (!told) return remove_framework(m, slot, turn);
+  const bool knows_id =
+      framework.info || readmitted || subscription.as<Subscribe>().framework.valid();
+  apply_info(m, slot, {}, turn.now);
+  if (!knows_id) return remove_framework(m, slot, turn);
   const Duration timeout = framework.info->failover_timeout;
   arm(m, slot, readmitted ? std::max(timeout, m.options.agent_reregister_timeout) : timeout, turn);
 }
@@ -344,7 +347,7 @@ void recover_frameworks(State& m, const Turn& turn) {
   for (const auto& [id, info] : m.registry.frameworks()) {
     const Slot slot =
         m.frameworks.make({.id = id, .caller = m.limiter->enter(info->principal), .next = info});
-    adopt(m, slot, {}, turn.now);
+    apply_info(m, slot, {}, turn.now);
     // Wait at least as long as for agents, even if the framework's failover timeout is 0, because
     // the master caused this disconnection.
     arm(m, slot, std::max(info->failover_timeout, m.options.agent_reregister_timeout), turn);

@@ -7,7 +7,7 @@ namespace meseta {
 namespace {
 
 int fitness_rank(const MasterFitness& master) {
-  return (master.can_write ? 2 : 0) + (master.certificate_ended ? 0 : 1);
+  return (master.can_write ? 2 : 0) + (master.certificate_expired ? 0 : 1);
 }
 
 }  // namespace
@@ -31,7 +31,7 @@ std::optional<Handover::Reason> Handover::decide(const MasterFitness& leader,
   }
   if (asking <= leader.agents || 2 * (asking + leader.agents) <= agents_known) {
     rival_since_.reset();
-    if (leader.agents > agents_known / 2) terms_ = 1;
+    if (leader.agents > agents_known / 2) wait_timeouts_ = 1;
     return std::nullopt;
   }
   // Restart the wait whenever the leader reaches more agents, so that it does not resign while
@@ -40,14 +40,14 @@ std::optional<Handover::Reason> Handover::decide(const MasterFitness& leader,
     rival_since_ = now;
     reached_ = leader.agents;
   }
-  if (now < *rival_since_ + timeout_ / 4 || now < elected_at_ + timeout_ * terms_) {
+  if (now < *rival_since_ + timeout_ / 4 || now < elected_at_ + timeout_ * wait_timeouts_) {
     return std::nullopt;
   }
-  terms_ = std::min(terms_ * 2, kTermsMax);
+  wait_timeouts_ = std::min(wait_timeouts_ * 2, kWaitTimeoutsMax);
   return Reason::AgentsLost;
 }
 
-bool Handover::defers(const MasterFitness& own, std::span<const MasterFitness> others) {
+bool Handover::should_defer(const MasterFitness& own, std::span<const MasterFitness> others) {
   return std::any_of(others.begin(), others.end(), [&](const MasterFitness& other) {
     if (fitness_rank(other) != fitness_rank(own)) return fitness_rank(other) > fitness_rank(own);
     return other.agents > 2 * std::uint64_t{own.agents};

@@ -29,7 +29,7 @@ namespace meseta {
 
 struct MasterFitness {
   bool can_write = true;
-  bool certificate_ended = false;
+  bool certificate_expired = false;
   // For the leader, the number of agents that it reaches (Master::agents_reached()). For a standby,
   // the number of agents that have recently asked it for the leader because no leader answers them.
   std::uint32_t agents = 0;
@@ -40,7 +40,7 @@ class Handover {
   enum class Reason : std::uint8_t { CannotWrite, CertificateEnded, AgentsLost };
   // The upper bound, in session timeouts, of the time that a leader waits before it hands over
   // because of agents.
-  static constexpr std::uint32_t kTermsMax = 32;
+  static constexpr std::uint32_t kWaitTimeoutsMax = 32;
 
   // Use one object for all leadership terms of a process, because it remembers earlier handovers.
   explicit Handover(Duration session_timeout) : timeout_(session_timeout) {}
@@ -55,7 +55,8 @@ class Handover {
   // Returns true if a standby that is next in line to lead should let one of `others` go first.
   // Among masters that see the same reports, it returns false for at least one. `others` may
   // include the standby's own report.
-  [[nodiscard]] static bool defers(const MasterFitness& own, std::span<const MasterFitness> others);
+  [[nodiscard]] static bool should_defer(const MasterFitness& own,
+                                         std::span<const MasterFitness> others);
 
  private:
   Duration timeout_;
@@ -65,7 +66,7 @@ class Handover {
   std::uint32_t reached_ = 0;
   // How many session timeouts after its election the leader waits for agents to reregister before
   // it may hand over.
-  std::uint32_t terms_ = 1;
+  std::uint32_t wait_timeouts_ = 1;
 };
 
 // Returns the reason as a phrase for a log message, such as "it cannot write to the store".

@@ -5,30 +5,30 @@
 
 namespace meseta {
 
-Duration IdentityClaims::wait_for(const Claim& claim, const Holder& holder,
-                                  bool is_connected) const {
+Duration IdentityClaims::timeout_for(const Claim& claim, const Holder& holder,
+                                     bool is_connected) const {
   if (claim.doubt == Doubt::RefusedBefore) return std::max(copy_wait_, kAnswerWait);
   const bool is_elsewhere = !holder.process.empty() && holder.address != claim.address;
   return is_connected || is_elsewhere || claim.doubt == Doubt::LostAddress ? kAnswerWait
                                                                            : Duration{};
 }
 
-IdentityClaims::Verdict IdentityClaims::judge(const Claim& claim, bool is_connected, Time now) {
+IdentityClaims::Verdict IdentityClaims::decide(const Claim& claim, bool is_connected, Time now) {
   Holder& holder = holders_[claim.identity];
   const bool is_same_process = claim.process == holder.process;
   const bool is_holder = !holder.process.empty() &&
                          (holder.address == claim.address
                               ? is_same_process || claim.process.empty()
                               : is_same_process && claim.is_command && claim.doubt == Doubt::None);
-  const Duration wait = wait_for(claim, holder, is_connected);
+  const Duration wait = timeout_for(claim, holder, is_connected);
   if (is_holder || wait == Duration{}) return Verdict::Admit;
   if (is_connected && holder.answered_ping >= claim.since) return Verdict::Refuse;
   if (holder.silent_since == kTimeMax) {
     holder.silent_since = now;
     return is_connected ? Verdict::Ping : Verdict::Wait;
   }
-  const bool is_over = now - holder.silent_since >= wait;
-  return is_over && std::exchange(holder.is_overdue, true) ? Verdict::Admit : Verdict::Wait;
+  const bool has_expired = now - holder.silent_since >= wait;
+  return has_expired && std::exchange(holder.is_overdue, true) ? Verdict::Admit : Verdict::Wait;
 }
 
 void IdentityClaims::hold(const Claim& claim) {
@@ -41,7 +41,7 @@ bool IdentityClaims::is_held_by_other(const Claim& claim) const {
          found->second.process != claim.process;
 }
 
-void IdentityClaims::note_answer(const std::string& identity, Time pinged_at) {
+void IdentityClaims::record_answer(const std::string& identity, Time pinged_at) {
   const auto found = holders_.find(identity);
   if (found == holders_.end() || found->second.silent_since != pinged_at) return;
   found->second.answered_ping = pinged_at;

@@ -47,19 +47,19 @@ class IdentityClaims {
     bool is_command = false;
   };
   // The decision about a claim. After Ping, the caller must ping the holder and pass its answer to
-  // note_answer(). After Ping or Wait, the caller must call judge() again shortly.
+  // record_answer(). After Ping or Wait, the caller must call decide() again shortly.
   enum class Verdict : std::uint8_t { Admit, Refuse, Ping, Wait };
 
   explicit IdentityClaims(Duration copy_wait) : copy_wait_(copy_wait) {}
 
   // Decides whether the claiming process may use the identity. `is_connected` says whether the
   // current holder of the identity has a session.
-  [[nodiscard]] Verdict judge(const Claim& claim, bool is_connected, Time now);
+  [[nodiscard]] Verdict decide(const Claim& claim, bool is_connected, Time now);
   // Makes the claiming process the holder of the identity. Call it when that process's session
   // begins.
   void hold(const Claim& claim);
-  // Records that the holder has answered the ping that judge() requested at `pinged_at`.
-  void note_answer(const std::string& identity, Time pinged_at);
+  // Records that the holder has answered the ping that decide() requested at `pinged_at`.
+  void record_answer(const std::string& identity, Time pinged_at);
   // Returns true if the identity's most recent session belonged to a process other than the
   // claiming one.
   [[nodiscard]] bool is_held_by_other(const Claim& claim) const;
@@ -75,12 +75,12 @@ class IdentityClaims {
     // has not answered. It is kTimeMax if neither applies.
     Time silent_since = kTimeMax;
     Time answered_ping = {};  // The time at which the most recently answered ping was sent.
-    // True if the previous call of judge() already found that the wait had expired.
+    // True if the previous call of decide() already found that the wait had expired.
     bool is_overdue = false;
   };
 
-  [[nodiscard]] Duration wait_for(const Claim& claim, const Holder& holder,
-                                  bool is_connected) const;
+  [[nodiscard]] Duration timeout_for(const Claim& claim, const Holder& holder,
+                                     bool is_connected) const;
 
   Duration copy_wait_;
   std::map<std::string, Holder> holders_;

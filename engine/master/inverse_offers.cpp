@@ -30,7 +30,8 @@ void release_inverse_offer(State& m, Slot offer) {
 // Handles a framework's acceptance or refusal of inverse offers. `counter` is incremented for each
 // valid inverse offer in the call.
 template <class Call>
-void answer(State& m, const Call& call, Slot framework, std::uint64_t& counter, const Turn& turn) {
+void on_inverse_answer(State& m, const Call& call, Slot framework, std::uint64_t& counter,
+                       const Turn& turn) {
   if (call.offers.size() > m.options.offers_per_call_max) {
     ++m.stats.refusals;
     return;
@@ -96,11 +97,11 @@ void make_inverse_offers(State& m, const Turn& turn) {
 }
 
 void on(State& m, const AcceptInverse& call, Slot framework, const Turn& turn) {
-  answer(m, call, framework, m.stats.inverse_offers_accepted, turn);
+  on_inverse_answer(m, call, framework, m.stats.inverse_offers_accepted, turn);
 }
 
 void on(State& m, const DeclineInverse& call, Slot framework, const Turn& turn) {
-  answer(m, call, framework, m.stats.inverse_offers_declined, turn);
+  on_inverse_answer(m, call, framework, m.stats.inverse_offers_declined, turn);
 }
 
 void rescind_inverse_offers_of_agents(State& m, std::span<const Slot> agents, const Turn& turn) {
@@ -112,9 +113,9 @@ void make_drain_offer(State& m, Slot agent, Slot framework, Time deadline, const
   const std::optional<Duration> grace_max = m.registry.agent(m.agents[agent].id)->drain->grace_max;
   for (Slot slot = m.agents[agent].inverse_offers.first; slot != kNoSlot;
        slot = m.inverse_offers[slot].of_agent.next) {
-    const InverseOfferRecord& made = m.inverse_offers[slot];
-    if (made.framework == framework && made.drain_deadline == deadline &&
-        made.drain_forced == grace_max.has_value())
+    const InverseOfferRecord& inverse_offer = m.inverse_offers[slot];
+    if (inverse_offer.framework == framework && inverse_offer.drain_deadline == deadline &&
+        inverse_offer.drain_forced == grace_max.has_value())
       return;
   }
   InverseOfferRecord& record = m.inverse_offers[add_inverse_offer(m, agent, framework)];

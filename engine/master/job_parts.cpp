@@ -17,13 +17,13 @@ Slot enter_job_part(State& m, JobPart part) {
 }
 
 JobPart cut_from_job_part(JobPart part, std::uint32_t from, std::uint32_t tasks) {
-  part.record.info = part.one;
+  part.record.info = part.task_info;
   part.first += from;
   part.tasks = tasks;
   if (tasks == 1) return part;
   Resources all;
-  for (std::uint32_t i = 0; i < tasks; ++i) all.add(*part.one->resources);
-  TaskInfo joined = *part.one;
+  for (std::uint32_t i = 0; i < tasks; ++i) all.add(*part.task_info->resources);
+  TaskInfo joined = *part.task_info;
   joined.resources = make_ref(std::move(all));
   part.record.info = make_ref(std::move(joined));
   return part;
@@ -51,7 +51,7 @@ JobAllocations::OnAgent& job_allocations_on(State& m, Slot agent) {
 
 void add_job_part(State& m, JobPart part, Time now) {
   // An AwayLimit counts individual tasks, so give each task its own job part.
-  if (m.preemption && part.one->away && part.tasks > 1) {
+  if (m.preemption && part.task_info->away && part.tasks > 1) {
     for (std::uint32_t i = 0; i < part.tasks; ++i)
       add_job_part(m, cut_from_job_part(part, i, 1), now);
     return;
@@ -76,7 +76,7 @@ void cut_job_part(State& m, Slot part, std::uint32_t tasks) {
   divide_job_part(m, part, tasks, m.allotments->parts[part].tasks - tasks);
 }
 
-void single_out(State& m, Slot agent) {
+void split_into_tasks(State& m, Slot agent) {
   if (!m.allotments) return;
   for (const Slot part : std::vector(job_allocations_on(m, agent).parts)) {
     if (m.allotments->parts[part].tasks > 1) divide_job_part(m, part, 1, 1);
@@ -94,17 +94,17 @@ std::vector<Slot> job_parts_of(const State& m, Slot framework) {
   return own;
 }
 
-void note_victim(State& m, Slot part, Ref<PreemptionCause> cause) {
+void record_victim(State& m, Slot part, Ref<PreemptionCause> cause) {
   const JobPart& victim = m.allotments->parts[part];
   CHECK(victim.tasks == 1);
-  m.allotments->untold.push_back(
+  m.allotments->unreported.push_back(
       {victim.record.framework, {victim.job, victim.first, std::move(cause)}});
 }
 
-void tell_of_victims(State& m, const Turn& turn) {
+void notify_of_victims(State& m, const Turn& turn) {
   if (!m.allotments) return;
   std::map<Slot, AllotmentPreempted> messages;
-  for (JobAllocations::Untold& one : std::exchange(m.allotments->untold, {})) {
+  for (JobAllocations::UnreportedVictim& one : std::exchange(m.allotments->unreported, {})) {
     messages[one.framework].victims.push_back(std::move(one.victim));
   }
   for (auto& [framework, message] : messages) {

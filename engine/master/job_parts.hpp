@@ -16,7 +16,7 @@ struct JobPart {
   // A task record that has the combined resources of all tasks of this part. It is not in any
   // TaskTable.
   TaskRecord record;
-  Ref<TaskInfo> one;  // The description of a single task of this part.
+  Ref<TaskInfo> task_info;  // The description of a single task of this part.
   std::uint32_t job = 0;
   std::uint32_t first = 0;  // The index within the job of this part's first task.
   std::uint32_t tasks = 1;
@@ -29,7 +29,7 @@ struct JobAllocations {
     // Otherwise kNoSlot.
     Slot bundle = kNoSlot;
   };
-  struct Untold {
+  struct UnreportedVictim {
     Slot framework = kNoSlot;
     AllotmentPreempted::Victim victim;
   };
@@ -37,7 +37,7 @@ struct JobAllocations {
   std::vector<OnAgent> agents;  // The job parts on each agent, indexed by the agent's slot.
   // The victims whose frameworks have not been notified yet. It is empty between rounds of
   // preemption.
-  std::vector<Untold> untold;
+  std::vector<UnreportedVictim> unreported;
 };
 
 // Preemption identifies both tasks and job parts ("occupants") by a slot. This bit is set in the
@@ -61,12 +61,12 @@ void end_job_part(State& m, Slot part, TaskState state, Time now);
 // Neither part may be empty.
 void cut_job_part(State& m, Slot part, std::uint32_t tasks);
 // Splits all job parts on the agent, so that each has exactly one task.
-void single_out(State& m, Slot agent);
+void split_into_tasks(State& m, Slot agent);
 [[nodiscard]] std::vector<Slot> job_parts_of(const State& m, Slot framework);
 
 // Records that a job part, which must have exactly one task, is preempted. The next call of
-// tell_of_victims() notifies its framework.
-void note_victim(State& m, Slot part, Ref<PreemptionCause> cause);
-void tell_of_victims(State& m, const Turn& turn);
+// notify_of_victims() notifies its framework.
+void record_victim(State& m, Slot part, Ref<PreemptionCause> cause);
+void notify_of_victims(State& m, const Turn& turn);
 
 }  // namespace meseta::master

@@ -57,7 +57,7 @@ Result<Ref<TaskInfo>> add_defaults(const State& m, const Bundle& bundle, const R
 
 // Validates the task on its own, without regard to its executor or the available resources. A task
 // without resources could not be parsed, and its payload then holds the error message.
-Result<void> validate_itself(const State& m, Bundle& bundle, const TaskInfo& wanted) {
+Result<void> validate_alone(const State& m, Bundle& bundle, const TaskInfo& wanted) {
   if (!wanted.resources && !wanted.payload.empty()) {
     return refuse("Task is invalid: " + wanted.payload.str());
   }
@@ -69,8 +69,8 @@ Result<void> validate_itself(const State& m, Bundle& bundle, const TaskInfo& wan
   return {};
 }
 
-Result<void> check_described(const State& m, const Bundle& bundle, std::uint64_t more) {
-  const std::uint64_t all = m.agents[bundle.agent].described_bytes + more;
+Result<void> check_payload_limit(const State& m, const Bundle& bundle, std::uint64_t more) {
+  const std::uint64_t all = m.agents[bundle.agent].payload_bytes + more;
   if (all <= m.options.described_bytes_per_agent_max) return {};
   return refuse("Tasks and executors of the agent would have descriptions of " +
                 std::to_string(all) + " bytes; expected at most " +
@@ -120,7 +120,7 @@ void take(Bundle& bundle, const Resources& resources) {
 
 // Adds the executor, and takes its resources from the bundle, if it is not running on the agent
 // yet. Returns true if the agent must start the executor.
-bool start(State& m, Bundle& bundle, const Ref<ExecutorInfo>& executor, Time now) {
+bool start_executor(State& m, Bundle& bundle, const Ref<ExecutorInfo>& executor, Time now) {
   if (!executor) return false;
   if (find_executor(m, bundle.agent, bundle.framework, executor->name) != kNoSlot) return false;
   take(bundle, executor->resources);
@@ -139,7 +139,7 @@ Ref<FrameworkInfo> owner_for(const State& m, const FrameworkRecord& framework,
   return m.cluster.valid() || (executor && executor->custom) ? framework.info : nullptr;
 }
 
-void launched(State& m, Bundle& bundle, Ref<TaskInfo> task, Time now) {
+void record_launch(State& m, Bundle& bundle, Ref<TaskInfo> task, Time now) {
   take(bundle, *task->resources);
   ++m.stats.tasks_launched;
   const Text name = task->name;
@@ -153,11 +153,11 @@ void launched(State& m, Bundle& bundle, Ref<TaskInfo> task, Time now) {
 
 // Validates a task and its executor, and checks that both fit into the bundle. Returns the task
 // with its defaults filled in, or the first error.
-Result<Ref<TaskInfo>> checked(const State& m, Bundle& bundle, const Ref<TaskInfo>& wanted) {
-  if (auto valid = validate_itself(m, bundle, *wanted); !valid) {
+Result<Ref<TaskInfo>> checked_launch(const State& m, Bundle& bundle, const Ref<TaskInfo>& wanted) {
+  if (auto valid = validate_alone(m, bundle, *wanted); !valid) {
     return tl::unexpected(std::move(valid.error()));
   }
-  TRY(check_described(m, bundle, described_bytes(*wanted)));
+  TRY(check_payload_limit(m, bundle, payload_bytes(*wanted)));
   if (!wanted->executor) {
     if (wanted->command) return check_fit(m, bundle, bundle.remainder, wanted);
     return refuse("Task has neither a command nor an executor; expected one");
@@ -177,13 +177,13 @@ void launch(State& m, Bundle& bundle, const Ref<TaskInfo>& wanted, const Turn& t
     return turn_down_for(StatusReason::TaskUnauthorized, allowed.error().message);
   }
   const bool plain = !wanted->executor && (!wanted->resources || wanted->resources->simple());
-  auto task =
-      plain ? checked(m, bundle, wanted)
-            : checked(m, bundle,
-                      with_offered_volumes(wanted, m.allocator->total(m.agents[bundle.agent].id)));
+  auto task = plain ? checked_launch(m, bundle, wanted)
+                    : checked_launch(m, bundle,
+                                     with_offered_volumes(
+                                         wanted, m.allocator->total(m.agents[bundle.agent].id)));
   if (!task) return turn_down_for(StatusReason::TaskInvalid, task.error().message);
   if (!bundle.shapes.empty()) take_copy(m, bundle, *(*task)->resources, {&*task, 1});
-  const bool new_executor = start(m, bundle, (*task)->executor, turn.now);
+  const bool new_executor = start_executor(m, bundle, (*task)->executor, turn.now);
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   turn.out.send(m.agents[bundle.agent].session,
                 RunTask{.framework = framework.id,
@@ -191,16 +191,16 @@ void launch(State& m, Bundle& bundle, const Ref<TaskInfo>& wanted, const Turn& t
                         .new_executor = new_executor,
                         .checkpoint = framework.info->checkpoint,
                         .owner = owner_for(m, framework, (*task)->executor)});
-  launched(m, bundle, std::move(*task), turn.now);
+  record_launch(m, bundle, std::move(*task), turn.now);
 }
 
 using Tasks = std::vector<Ref<TaskInfo>>;
 
-Result<void> validate_itself(const State& m, Bundle& bundle, const Operation::LaunchGroup& group) {
+Result<void> validate_alone(const State& m, Bundle& bundle, const Operation::LaunchGroup& group) {
   std::set<Text> names;
   for (const Ref<TaskInfo>& wanted : group.tasks) {
     const std::string name = "Task '" + wanted->name.str() + "': ";
-    if (auto valid = validate_itself(m, bundle, *wanted); !valid) {
+    if (auto valid = validate_alone(m, bundle, *wanted); !valid) {
       return refuse(name + valid.error().message);
     }
     if (wanted->executor) {
@@ -216,8 +216,8 @@ Result<void> validate_itself(const State& m, Bundle& bundle, const Operation::La
 
 // Validates a task group and checks that it fits into the bundle. Returns its tasks with their
 // executor and group filled in, or the first error.
-Result<Tasks> checked(const State& m, Bundle& bundle, const Operation::LaunchGroup& group) {
-  if (auto valid = validate_itself(m, bundle, group); !valid) {
+Result<Tasks> checked_launch(const State& m, Bundle& bundle, const Operation::LaunchGroup& group) {
+  if (auto valid = validate_alone(m, bundle, group); !valid) {
     return tl::unexpected(std::move(valid.error()));
   }
   auto left = subtract_executor(m, bundle, *group.executor);
@@ -233,13 +233,13 @@ Result<Tasks> checked(const State& m, Bundle& bundle, const Operation::LaunchGro
     TaskInfo info = *wanted;
     info.executor = group.executor;
     info.group = together;
-    bytes += described_bytes(info);
+    bytes += payload_bytes(info);
     auto task = check_fit(m, trial, trial.remainder, make_ref(std::move(info)));
     if (!task) return refuse("Task '" + wanted->name.str() + "': " + task.error().message);
     take(trial, *(*task)->resources);
     tasks.push_back(*std::move(task));
   }
-  TRY(check_described(m, bundle, bytes));
+  TRY(check_payload_limit(m, bundle, bytes));
   return tasks;
 }
 
@@ -288,12 +288,12 @@ void launch(State& m, Bundle& bundle, const Text& id, const Operation::LaunchGro
       return turn_down_for(StatusReason::TaskGroupUnauthorized, allowed.error().message);
   }
   if (!id.empty()) return turn_down_for(StatusReason::TaskGroupInvalid, kLaunchHasNoId);
-  auto tasks = checked(m, bundle, group);
+  auto tasks = checked_launch(m, bundle, group);
   if (!tasks) return turn_down_for(StatusReason::TaskGroupInvalid, tasks.error().message);
   Resources together = group.executor->resources;
   for (const Ref<TaskInfo>& task : *tasks) together += *task->resources;
   take_copy(m, bundle, together, *tasks);
-  const bool new_executor = start(m, bundle, group.executor, turn.now);
+  const bool new_executor = start_executor(m, bundle, group.executor, turn.now);
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   turn.out.send(m.agents[bundle.agent].session,
                 RunTaskGroup{.framework = framework.id,
@@ -301,7 +301,7 @@ void launch(State& m, Bundle& bundle, const Text& id, const Operation::LaunchGro
                              .new_executor = new_executor,
                              .checkpoint = framework.info->checkpoint,
                              .owner = owner_for(m, framework, group.executor)});
-  for (Ref<TaskInfo>& task : *tasks) launched(m, bundle, std::move(task), turn.now);
+  for (Ref<TaskInfo>& task : *tasks) record_launch(m, bundle, std::move(task), turn.now);
 }
 
 void turn_down(State& m, Slot framework, const TaskInfo& task, TaskState state, StatusReason reason,

@@ -30,7 +30,7 @@ void on_durable(State&, const Fact&, const Turn&) {
 }
 
 // Ends all sessions, watches and alarms, and resets the state.
-void abdicate(State& m, const Turn& turn) {
+void step_down(State& m, const Turn& turn) {
   for (const Slot slot : m.agents.ordered()) {
     disarm_agent(m, slot, turn);
     const AgentRecord& agent = m.agents[slot];
@@ -75,7 +75,7 @@ void recover_agents(State& m, const Turn& turn) {
 
 void on(State& m, const Elected& report, const Turn& turn) {
   if (report.epoch <= m.epoch) return;
-  if (m.leading) abdicate(m, turn);
+  if (m.leading) step_down(m, turn);
   m.leading = true;
   m.epoch = report.epoch;
   m.elected = turn.now;
@@ -97,7 +97,7 @@ void on(State& m, const Elected& report, const Turn& turn) {
 void on(State& m, const Deposed&, const Turn& turn) {
   if (!m.leading) return;
   PROBE("master: deposed");
-  abdicate(m, turn);
+  step_down(m, turn);
 }
 
 std::uint64_t persist(State& m, Record record, const Turn& turn) {
@@ -127,7 +127,7 @@ void on(State& m, const StoreFailed& report, const Turn& turn) {
 
 void resign(State& m, const Turn& turn) {
   turn.out.step_down();
-  abdicate(m, turn);
+  step_down(m, turn);
 }
 
 }  // namespace meseta::master

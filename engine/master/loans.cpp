@@ -140,9 +140,9 @@ class LoanTree {
 
 LoanFacts loan_facts(const Master& leader) {
   const Allocator& allocator = *leader.allocator();
-  const Holds& holds = Allocator::Rooms::holds_of(allocator);
+  const Holds& holds = Allocator::PreemptionAccess::holds_of(allocator);
   LoanFacts facts{.unused = holds.wanted,
-                  .free = Allocator::Rooms::pool_of(allocator) + holds.collected};
+                  .free = Allocator::PreemptionAccess::pool_of(allocator) + holds.collected};
   const OfferTable& offers = leader.offer_table();
   for (const Slot slot : leader.frameworks().ordered()) {
     const FrameworkRecord& framework = leader.frameworks()[slot];
@@ -180,7 +180,7 @@ Loans loans_of(const Master& leader) {
   quotas.for_each([&](const Text&, const Quota& quota) { lends = lends || quota.lend; });
   if (!lends) return {};
   Loans loans = loans_of(quotas, loan_facts(leader));
-  for (const auto& keeper : Allocator::Rooms::keepers_of(*leader.allocator())) {
+  for (const auto& keeper : Allocator::PreemptionAccess::lending_blockers_of(*leader.allocator())) {
     quotas.for_each_over(keeper.second, [&](const Text& role, const Quota& quota) {
       if (quota.lend) loans[role].paused_by.insert(keeper.first);
     });

@@ -11,7 +11,7 @@ namespace meseta::master {
 
 namespace {
 
-void give_up(State& m, Slot slot, Time since, const Turn& turn) {
+void mark_lost(State& m, Slot slot, Time since, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
   if (agent.state == AgentState::Condemned || agent.lost != 0) return;
   if (!m.lost.limiter) return give_up_agent(m, slot, since, turn);
@@ -24,20 +24,20 @@ void give_up(State& m, Slot slot, Time since, const Turn& turn) {
 // Marks the agent as suspect, or directly as lost if `handover_grace` is 0. `due` is when the agent
 // would be lost without that grace period. `look` is when the master checks whether most other
 // agents are lost too.
-void suspect(State& m, Slot slot, Time since, Time due, Time look, const Turn& turn) {
-  if (m.options.handover_grace == Duration{}) return give_up(m, slot, since, turn);
+void mark_suspect(State& m, Slot slot, Time since, Time due, Time look, const Turn& turn) {
+  if (m.options.handover_grace == Duration{}) return mark_lost(m, slot, since, turn);
   const AgentRecord& agent = m.agents[slot];
   if (agent.state == AgentState::Condemned || agent.lost != 0) return;
   const Time until = due + m.options.handover_grace;
-  const auto earlier = m.lost.doubts.find(agent.id);
-  if (earlier != m.lost.doubts.end() && earlier->second.until <= until) return;
-  m.lost.doubts[agent.id] = {since, until};
+  const auto earlier = m.lost.suspects.find(agent.id);
+  if (earlier != m.lost.suspects.end() && earlier->second.until <= until) return;
+  m.lost.suspects[agent.id] = {since, until};
   count_reached(m, slot);
   turn.arm(AlarmKind::Suspect, agent.id.word(), std::min(look, until));
 }
 
 void suspect_overdue(State& m, Slot slot, const Turn& turn) {
-  suspect(m, slot, turn.now - m.options.agent_reregister_timeout, turn.now, turn.now, turn);
+  mark_suspect(m, slot, turn.now - m.options.agent_reregister_timeout, turn.now, turn.now, turn);
 }
 
 bool too_many_missing(const State& m, std::size_t missing) {
@@ -58,10 +58,10 @@ std::uint32_t agents_known(const State& m) {
 
 void count_reached(State& m, Slot slot) {
   AgentRecord& agent = m.agents[slot];
-  m.lost.reached -= agent.reached;
-  agent.reached =
-      agent.state == AgentState::Registered && agent.lost == 0 && !m.lost.doubts.contains(agent.id);
-  m.lost.reached += agent.reached;
+  m.lost.reachable_count -= agent.counted_reachable;
+  agent.counted_reachable = agent.state == AgentState::Registered && agent.lost == 0 &&
+                            !m.lost.suspects.contains(agent.id);
+  m.lost.reachable_count += agent.counted_reachable;
 }
 
 std::uint32_t pings_until_silent(const MasterOptions& options) {
@@ -74,7 +74,7 @@ void on(State& m, const PeerSilent& report, const Turn& turn) {
   if (found == nullptr || !m.agents[*found].watched) return;
   const Time next_ping = turn.now + m.options.agent_ping_interval;
   const bool early = pings_until_silent(m.options) < m.options.agent_pings_missed_max;
-  suspect(m, *found, report.since, early ? next_ping : turn.now, next_ping, turn);
+  mark_suspect(m, *found, report.since, early ? next_ping : turn.now, next_ping, turn);
 }
 
 void on(State& m, const PeerBack& report, const Turn& turn) {
@@ -113,15 +113,15 @@ void stop_awaiting(State& m, const Turn& turn) {
   turn.disarm(AlarmKind::Election, 0);
 }
 
-void suspect_due(State& m, AgentId id, const Turn& turn) {
-  const auto found = m.lost.doubts.find(id);
-  if (found == m.lost.doubts.end()) return;
+void on_suspect_alarm(State& m, AgentId id, const Turn& turn) {
+  const auto found = m.lost.suspects.find(id);
+  if (found == m.lost.suspects.end()) return;
   const auto [since, until] = found->second;
-  if (turn.now < until && 2 * m.lost.reached < agents_known(m)) {
+  if (turn.now < until && 2 * m.lost.reachable_count < agents_known(m)) {
     return turn.arm(AlarmKind::Suspect, id.word(), until);
   }
-  m.lost.doubts.erase(found);
-  give_up(m, m.agents.find(id), since, turn);
+  m.lost.suspects.erase(found);
+  mark_lost(m, m.agents.find(id), since, turn);
 }
 
 void removal_due(State& m, const Turn& turn) {
@@ -139,7 +139,7 @@ void removal_due(State& m, const Turn& turn) {
 void spare(State& m, Slot slot, const Turn& turn) {
   const std::uint32_t lost = std::exchange(m.agents[slot].lost, 0);
   const AgentId id = m.agents[slot].id;
-  if (m.lost.doubts.erase(id) > 0) turn.disarm(AlarmKind::Suspect, id.word());
+  if (m.lost.suspects.erase(id) > 0) turn.disarm(AlarmKind::Suspect, id.word());
   count_reached(m, slot);
   if (lost == 0) return;
   m.lost.queue.erase(lost);

@@ -23,8 +23,8 @@
 namespace meseta::master {
 
 [[nodiscard]] std::uint32_t agents_known(const State& m);
-// Updates LostAgents::reached, the number of registered agents that are neither suspect nor lost.
-// Must be called after each change to the agent that can affect this.
+// Updates LostAgents::reachable_count, the number of registered agents that are neither suspect nor
+// lost. Must be called after each change to the agent that can affect this.
 void count_reached(State& m, Slot agent);
 // Returns the number of missed pings after which the transport must send PeerSilent. It is one less
 // than the configured maximum if agents become suspect early.
@@ -43,9 +43,9 @@ void stop_awaiting(State& m, const Turn& turn);
 
 // Handles the alarm of a suspect agent. The agent is treated as lost, unless most agents are lost
 // and its grace period has not ended.
-void suspect_due(State& m, AgentId id, const Turn& turn);
+void on_suspect_alarm(State& m, AgentId id, const Turn& turn);
 [[deprecated("use suspect_due")]] inline void doubt_due(State& m, AgentId id, const Turn& turn) {
-  suspect_due(m, id, turn);
+  on_suspect_alarm(m, id, turn);
 }
 // Marks the agents at the front of the queue as unreachable, as far as `agent_removal_interval`
 // allows.

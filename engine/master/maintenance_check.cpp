@@ -23,7 +23,7 @@ std::string at(const std::string& list, std::size_t i) {
 }
 
 // A machine, with the name of the call's field that lists it, for error messages.
-struct Named {
+struct NamedMachine {
   Machine machine;
   std::string field;
 };
@@ -48,8 +48,8 @@ Result<Machine> check_machine(const Machine& machine, const std::string& field,
 // their `first` fields are equal, and their `second` fields are equal or one is empty. `first` and
 // `second` are the hostname and the ip, in either order.
 template <class First, class Second>
-const Named* find_twice(std::vector<Named>& named, First first, Second second) {
-  std::sort(named.begin(), named.end(), [&](const Named& a, const Named& b) {
+const NamedMachine* find_duplicate(std::vector<NamedMachine>& named, First first, Second second) {
+  std::sort(named.begin(), named.end(), [&](const NamedMachine& a, const NamedMachine& b) {
     return std::pair(a.machine.*first, a.machine.*second) <
            std::pair(b.machine.*first, b.machine.*second);
   });
@@ -63,9 +63,9 @@ const Named* find_twice(std::vector<Named>& named, First first, Second second) {
   return nullptr;
 }
 
-Result<void> check_distinct(std::vector<Named> named) {
-  const Named* twice = find_twice(named, &Machine::hostname, &Machine::ip);
-  if (twice == nullptr) twice = find_twice(named, &Machine::ip, &Machine::hostname);
+Result<void> check_distinct(std::vector<NamedMachine> named) {
+  const NamedMachine* twice = find_duplicate(named, &Machine::hostname, &Machine::ip);
+  if (twice == nullptr) twice = find_duplicate(named, &Machine::ip, &Machine::hostname);
   if (twice == nullptr) return {};
   return refuse(twice->field + ": " + name_of(twice->machine) +
                 " is listed twice; expected it once");
@@ -78,15 +78,16 @@ Result<void> check_unavailability(const Unavailability& unavailability, const st
   return {};
 }
 
-Result<std::vector<Named>> check_machines(const std::vector<Machine>& machines,
-                                          const std::string& field, const MasterOptions& options) {
+Result<std::vector<NamedMachine>> check_machines(const std::vector<Machine>& machines,
+                                                 const std::string& field,
+                                                 const MasterOptions& options) {
   if (machines.empty()) return refuse(field + ": empty; expected at least one machine");
   if (machines.size() > options.maintenance_machines_max) {
     return refuse(field + ": " + std::to_string(machines.size()) +
                   " machines are too many; at most " +
                   std::to_string(options.maintenance_machines_max));
   }
-  std::vector<Named> named;
+  std::vector<NamedMachine> named;
   named.reserve(machines.size());
   for (std::size_t i = 0; i < machines.size(); ++i) {
     auto machine = check_machine(machines[i], at(field, i), options);
@@ -96,22 +97,22 @@ Result<std::vector<Named>> check_machines(const std::vector<Machine>& machines,
   return named;
 }
 
-std::vector<Machine> machines_of(const std::vector<Named>& named) {
+std::vector<Machine> machines_of(const std::vector<NamedMachine>& named) {
   std::vector<Machine> machines;
   machines.reserve(named.size());
-  for (const Named& one : named) machines.push_back(one.machine);
+  for (const NamedMachine& one : named) machines.push_back(one.machine);
   return machines;
 }
 
 // Validates the machines of a call that starts or stops maintenance. `fault(machine)` returns an
 // error text for a machine, or null if the machine is acceptable.
 template <class Fault>
-Result<std::vector<Machine>> check_moved(const std::vector<Machine>& machines,
-                                         const MasterOptions& options, Fault fault) {
+Result<std::vector<Machine>> check_transition(const std::vector<Machine>& machines,
+                                              const MasterOptions& options, Fault fault) {
   auto named = check_machines(machines, "machines", options);
   if (!named) return tl::unexpected(std::move(named.error()));
   if (auto valid = check_distinct(*named); !valid) return tl::unexpected(std::move(valid.error()));
-  for (const Named& one : *named) {
+  for (const NamedMachine& one : *named) {
     const char* const why = fault(one.machine);
     if (why != nullptr) return refuse(one.field + ": " + name_of(one.machine) + " " + why);
   }
@@ -128,7 +129,7 @@ Result<MaintenanceScheduled> check(const UpdateMaintenance& call, const Maintena
                   std::to_string(options.maintenance_windows_max));
   }
   MaintenanceScheduled record;
-  std::vector<Named> all;
+  std::vector<NamedMachine> all;
   for (std::size_t i = 0; i < call.windows.size(); ++i) {
     const MaintenanceWindow& window = call.windows[i];
     const std::string field = at("windows", i);
@@ -145,7 +146,7 @@ Result<MaintenanceScheduled> check(const UpdateMaintenance& call, const Maintena
   }
   if (auto valid = check_distinct(all); !valid) return tl::unexpected(std::move(valid.error()));
   std::set<Machine> scheduled;
-  for (const Named& one : all) scheduled.insert(one.machine);
+  for (const NamedMachine& one : all) scheduled.insert(one.machine);
   for (const Machine& machine : plan.down()) {
     if (scheduled.contains(machine)) continue;
     return refuse("windows: " + name_of(machine) +
@@ -156,19 +157,21 @@ Result<MaintenanceScheduled> check(const UpdateMaintenance& call, const Maintena
 
 Result<MachinesDown> check(const StartMaintenance& call, const MaintenancePlan& plan,
                            const MasterOptions& options) {
-  auto machines = check_moved(call.machines, options, [&](const Machine& machine) -> const char* {
-    if (!plan.scheduled().contains(machine)) return "is not in the maintenance schedule";
-    return plan.down().contains(machine) ? "is already down for maintenance" : nullptr;
-  });
+  auto machines =
+      check_transition(call.machines, options, [&](const Machine& machine) -> const char* {
+        if (!plan.scheduled().contains(machine)) return "is not in the maintenance schedule";
+        return plan.down().contains(machine) ? "is already down for maintenance" : nullptr;
+      });
   if (!machines) return tl::unexpected(std::move(machines.error()));
   return MachinesDown{*std::move(machines)};
 }
 
 Result<MachinesUp> check(const StopMaintenance& call, const MaintenancePlan& plan,
                          const MasterOptions& options) {
-  auto machines = check_moved(call.machines, options, [&](const Machine& machine) -> const char* {
-    return plan.down().contains(machine) ? nullptr : "is not down for maintenance";
-  });
+  auto machines =
+      check_transition(call.machines, options, [&](const Machine& machine) -> const char* {
+        return plan.down().contains(machine) ? nullptr : "is not down for maintenance";
+      });
   if (!machines) return tl::unexpected(std::move(machines.error()));
   return MachinesUp{*std::move(machines)};
 }

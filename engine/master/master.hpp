@@ -74,7 +74,7 @@ class Master : public Component {
   // agents_known() returns the number of agents that the registry lists as reachable.
   // agents_reached() returns the number of agents that are connected and answer pings.
   [[nodiscard]] std::uint32_t agents_known() const;
-  [[nodiscard]] std::uint32_t agents_reached() const { return state_.lost.reached; }
+  [[nodiscard]] std::uint32_t agents_reached() const { return state_.lost.reachable_count; }
   [[nodiscard]] std::size_t offers() const { return state_.offers.size(); }
   [[nodiscard]] std::size_t inverse_offers() const { return state_.inverse_offers.size(); }
   [[nodiscard]] std::size_t tasks() const { return state_.tasks.size(); }

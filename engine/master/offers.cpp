@@ -59,11 +59,11 @@ void add_offers(State& m, std::span<Grant> grants, const Grant* held_end, Batche
     record.mark = 0;
     record.role = role;
     record.copies = grant.copies;
-    record.kept = false;
+    record.for_replacement = false;
     if (grant.copies > 0) {
       record.shape = grant.shape;
       record.priority = grant.priority;
-      record.held = &grant < held_end;
+      record.from_preemption = &grant < held_end;
     }
     append<&OfferRecord::of_agent>(m.offers, agent.offers, number);
     append<&OfferRecord::of_framework>(m.offers, client.offers, number);
@@ -86,7 +86,8 @@ void return_copies(State& m, const OfferRecord& record, Time now) {
   if (record.copies == 0) return;
   const FrameworkRecord& framework = m.frameworks[record.framework];
   m.allocator->settle(framework.id, framework.roles[record.role], {record.shape, record.copies});
-  if (record.held) note_room_used(m, record.framework, framework.roles[record.role], false, now);
+  if (record.from_preemption)
+    record_hold_use(m, record.framework, framework.roles[record.role], false, now);
 }
 
 void rescind(State& m, OfferTable::Number offer, Batches<Rescind>& batches, const Turn& turn) {
@@ -228,7 +229,7 @@ OfferDeadline first_deadline(const State& m, Duration timeout) {
     const FrameworkRecord& framework = m.frameworks[slot];
     if (framework.offers.empty()) continue;
     const Time at = m.offers[framework.offers.first].made +
-                    wait_for(m.options.externals, framework.id, timeout);
+                    timeout_for(m.options.externals, framework.id, timeout);
     if (at < first.at) first = {framework.offers.first, at};
   }
   return first;
@@ -236,7 +237,7 @@ OfferDeadline first_deadline(const State& m, Duration timeout) {
 
 std::optional<Duration> filter_span(const State& m, FrameworkId framework,
                                     std::optional<Duration> refuse) {
-  if (!is_among(m.options.externals, framework)) return refuse;
+  if (!is_external_framework(m.options.externals, framework)) return refuse;
   return m.options.externals->stretch(refuse && *refuse >= Duration{} ? *refuse : kRefuseDefault);
 }
 

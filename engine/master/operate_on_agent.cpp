@@ -102,8 +102,8 @@ void on(State& m, const OperateOnAgent& call, const Turn& turn) {
                      " is not connected; expected a connected agent");
   }
   const AgentId id = m.agents[agent].id;
-  Operation operation =
-      in_name_of_team(m, call.principal, with_own_volumes(call.operation, m.allocator->total(id)));
+  Operation operation = with_team_principal(
+      m, call.principal, with_own_volumes(call.operation, m.allocator->total(id)));
   auto conversion = checked_for_agent(m, agent, operation);
   if (!conversion) return refuse_it(conversion.error().message);
   if (const auto within = check_reservations(m, {call.principal}, *conversion); !within)

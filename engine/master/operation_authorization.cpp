@@ -51,22 +51,22 @@ class Rights {
       // have different reservations.
       TRY(may_replace(stack_of(wanted.source), stack_of(wanted.resources)));
     }
-    return ask(Action::ReserveResources, wanted.resources, role_of);
+    return authorize(Action::ReserveResources, wanted.resources, role_of);
   }
   Result<void> operator()(const Operation::Unreserve& wanted) const {
-    return ask(Action::UnreserveResources, wanted.resources, reserver_of);
+    return authorize(Action::UnreserveResources, wanted.resources, reserver_of);
   }
   Result<void> operator()(const Operation::Create& wanted) const {
-    return ask(Action::CreateVolumes, wanted.volumes, role_of);
+    return authorize(Action::CreateVolumes, wanted.volumes, role_of);
   }
   Result<void> operator()(const Operation::Destroy& wanted) const {
-    return ask(Action::DestroyVolumes, wanted.volumes, creator_of);
+    return authorize(Action::DestroyVolumes, wanted.volumes, creator_of);
   }
   Result<void> operator()(const Operation::GrowVolume& wanted) const {
-    return ask(Action::ResizeVolumes, wanted.volume, role_of);
+    return authorize(Action::ResizeVolumes, wanted.volume, role_of);
   }
   Result<void> operator()(const Operation::ShrinkVolume& wanted) const {
-    return ask(Action::ResizeVolumes, wanted.volume, role_of);
+    return authorize(Action::ResizeVolumes, wanted.volume, role_of);
   }
 
  private:
@@ -76,20 +76,20 @@ class Rights {
                                          const ReservationStack& after) const {
     auto [lost, added] = std::mismatch(before.begin(), before.end(), after.begin(), after.end());
     for (; lost != before.end(); ++lost) {
-      TRY(ask(Action::UnreserveResources, named(lost->principal)));
+      TRY(authorize(Action::UnreserveResources, named(lost->principal)));
     }
-    for (; added != after.end(); ++added) TRY(ask(Action::ReserveResources, added->role));
+    for (; added != after.end(); ++added) TRY(authorize(Action::ReserveResources, added->role));
     return {};
   }
 
-  [[nodiscard]] Result<void> ask(Action action, const Value& value) const {
+  [[nodiscard]] Result<void> authorize(Action action, const Value& value) const {
     if (authorizer_.permits(subject_, action, {.value = value, .container = {}})) return {};
     return deny(action, value);
   }
 
   template <class ObjectOf>
-  [[nodiscard]] Result<void> ask(Action action, const Resources& resources,
-                                 ObjectOf&& object_of) const {
+  [[nodiscard]] Result<void> authorize(Action action, const Resources& resources,
+                                       ObjectOf&& object_of) const {
     const Approver approver = authorizer_.approver(subject_, action);
     for (const Resource& entry : resources.list()) {
       const Value value = object_of(entry);

@@ -30,12 +30,12 @@ void answer_caller(State& m, Slot operation, const Turn& turn) {
 
 // Records an operation's outcome. Returns true if a pending operation has failed, which means that
 // the master's view of the agent's resources is wrong.
-bool note_operation(State& m, Slot operation, const OperationStatus& status, const Turn& turn) {
+bool record_outcome(State& m, Slot operation, const OperationStatus& status, const Turn& turn) {
   OperationRecord& record = m.operations[operation];
-  const bool news = record.status.state == OperationState::Pending;
+  const bool was_pending = record.status.state == OperationState::Pending;
   record.status = status;
   answer_caller(m, operation, turn);
-  return news && status.state != OperationState::Finished;
+  return was_pending && status.state != OperationState::Finished;
 }
 
 }  // namespace
@@ -129,7 +129,7 @@ void on(State& m, const OperationUpdate& message, Slot agent, const Turn& turn) 
   }
 
   const Slot operation = m.operations.find(status.uuid);
-  const bool differs = operation != kNoSlot && note_operation(m, operation, status, turn);
+  const bool differs = operation != kNoSlot && record_outcome(m, operation, status, turn);
   const Slot framework = status.operation.empty() ? kNoSlot : m.frameworks.find(status.framework);
   if (framework != kNoSlot) {
     tell_outcome(m, framework, status, turn);

@@ -9,7 +9,7 @@
 
 namespace meseta {
 
-enum class PreemptionObstacle : std::uint8_t {
+enum class PreemptionWaitReason : std::uint8_t {
   None,        // No copy of the shape is waiting, or the search for victims has not finished.
   Off,         // Preemption is disabled on this master.
   Recovering,  // A new leader is still waiting for agents to reregister.
@@ -35,7 +35,7 @@ enum class PreemptionObstacle : std::uint8_t {
 
 struct ShapeOutlook {
   Ref<DemandShape> shape;
-  Priority asked = 0;
+  Priority requested = 0;
   // The effective priority: `asked`, capped at the highest priority that the role allows.
   Priority priority = 0;
   Text lender;  // The role whose lent guarantee the shape can reclaim, or empty if there is none.
@@ -48,7 +48,7 @@ struct ShapeOutlook {
   Time held_until;
 
   std::uint32_t waiting = 0;  // The number of copies that have neither a hold nor an offer.
-  PreemptionObstacle obstacle = PreemptionObstacle::None;
+  PreemptionWaitReason wait_reason = PreemptionWaitReason::None;
   // The role for the obstacles Limit and Guarantee, or the group for the obstacle AwayLimit.
   Text name;
   // For the obstacles Recovering and RoomUnused, the latest time at which the obstacle ends.

@@ -17,7 +17,7 @@ namespace meseta::master {
 namespace {
 
 // Returns the quotas as they will be once all records that are being stored have been applied.
-Quotas planned(const State& m) {
+Quotas planned_quotas(const State& m) {
   Quotas quotas = m.allocator->quotas();
   for (const auto& [ticket, record] : m.staged) {
     const auto* const update = std::get_if<QuotasUpdated>(&record);
@@ -61,7 +61,7 @@ std::size_t frameworks_in(const State& m, const Text& role) {
   return static_cast<std::size_t>(count);
 }
 
-Quantities free_of_all(const State& m) {
+Quantities total_free(const State& m) {
   Quantities free;
   for (const Slot slot : m.agents.ordered()) {
     const AgentRecord& agent = m.agents[slot];
@@ -72,14 +72,15 @@ Quantities free_of_all(const State& m) {
 
 // Rescinds the agent's offers that contain some of `wanted`, except offers to `role` and its
 // subroles. Returns the resources that this frees.
-Quantities take_back(State& m, Slot agent, const Text& role, const Quantities& wanted,
-                     const Turn& turn) {
+Quantities rescind_wanted(State& m, Slot agent, const Text& role, const Quantities& wanted,
+                          const Turn& turn) {
   std::vector<OfferTable::Number> offers;
   Quantities taken;
   for_each<&OfferRecord::of_agent>(m.offers, m.agents[agent].offers, [&](OfferTable::Number offer) {
     const OfferRecord& record = m.offers[offer];
     if (lies_within(m.frameworks[record.framework].roles[record.role], role)) return;
-    if (record.copies > 0 && record.held) return;  // Keep an offer for which tasks were preempted.
+    if (record.copies > 0 && record.from_preemption)
+      return;  // Keep an offer for which tasks were preempted.
     const Quantities ordinary = record.resources.ordinary();
     if (ordinary.min(wanted).empty()) return;
     offers.push_back(offer);
@@ -98,7 +99,7 @@ void make_room(State& m, const Text& role, Quantities& free, const Turn& turn) {
   std::size_t agents = 0;
   for (const Slot agent : m.agents.ordered()) {
     if (m.offers.size() == 0 || (agents >= frameworks && lacking().empty())) return;
-    const Quantities taken = take_back(m, agent, role, wanted, turn);
+    const Quantities taken = rescind_wanted(m, agent, role, wanted, turn);
     if (taken.empty()) continue;
     free += taken;
     ++agents;
@@ -129,7 +130,7 @@ void rescind_for_limits(State& m, const Text& role, const Turn& turn) {
   // of a service's task.
   std::stable_partition(candidates.begin(), candidates.end(), [&](OfferTable::Number offer) {
     const OfferRecord& record = m.offers[offer];
-    return !record.kept && (record.copies == 0 || !record.held);
+    return !record.for_replacement && (record.copies == 0 || !record.from_preemption);
   });
   std::vector<OfferTable::Number> offers;
   for (const OfferTable::Number offer : candidates) {
@@ -143,7 +144,7 @@ void rescind_for_limits(State& m, const Text& role, const Turn& turn) {
 
 void rescind_for_guarantees(State& m, std::span<const Text> roles, const Turn& turn) {
   if (m.offers.size() == 0) return;
-  Quantities free = free_of_all(m);
+  Quantities free = total_free(m);
   for (const Text& role : roles) {
     if (!m.allocator->quotas().lends(role)) make_room(m, role, free, turn);
   }
@@ -151,7 +152,7 @@ void rescind_for_guarantees(State& m, std::span<const Text> roles, const Turn& t
 
 void on(State& m, const UpdateQuotas& call, const Turn& turn) {
   const QuotaCheck given{.forced = call.forced, .capacity = &m.allocator->capacity()};
-  if (auto valid = check(without_offers(m, planned(m)), call.configs, given); !valid) {
+  if (auto valid = check(without_offers(m, planned_quotas(m)), call.configs, given); !valid) {
     return refuse_call(m, call.call, valid.error().message, turn);
   }
   for (const QuotaConfig& config : call.configs) {

@@ -29,7 +29,7 @@ bool is_valid(const State& m, const Ref<FrameworkInfo>& info) {
 }
 
 // Builds a placeholder FrameworkInfo from the framework's tasks that the agent reports.
-Ref<FrameworkInfo> guess(const State& m, const RegisterAgent& message, FrameworkId id) {
+Ref<FrameworkInfo> guess_info(const State& m, const RegisterAgent& message, FrameworkId id) {
   FrameworkInfo info{.failover_timeout = kGuessedTimeout, .checkpoint = true};
   for (const RegisterAgent::Running& running : message.tasks) {
     const Text& role = running.task->role;
@@ -44,7 +44,7 @@ void readmit(State& m, const RegisterAgent& message, FrameworkId id,
              const Ref<FrameworkInfo>& owner, const Turn& turn) {
   if (m.frameworks.holds(id) || !may_be_lost(m, id)) return;
   PROBE("master: a framework is known again by its tasks");
-  const Ref<FrameworkInfo> info = is_valid(m, owner) ? owner : guess(m, message, id);
+  const Ref<FrameworkInfo> info = is_valid(m, owner) ? owner : guess_info(m, message, id);
   m.frameworks.make({.id = id, .caller = m.limiter->enter(info->principal), .next = info});
   persist(m, FrameworkAdmitted{id, info}, turn);
 }

@@ -47,13 +47,13 @@ void answer_known(State& m, Slot task, const Text& message, const Turn& turn) {
   tell_of(m, task, m.tasks[task].told(), StatusReason::Reconciliation, message, turn);
 }
 
-Text latest_state() { return Text("Reconciliation: Latest task state"); }
+Text latest_state_message() { return Text("Reconciliation: Latest task state"); }
 
 }  // namespace
 
 void reconcile(State& m, Slot framework, const Text& task, AgentId agent, const Turn& turn) {
   const Slot known = m.tasks.find(framework, task);
-  if (known != kNoSlot) return answer_known(m, known, latest_state(), turn);
+  if (known != kNoSlot) return answer_known(m, known, latest_state_message(), turn);
   const auto verdict = verdict_on_unknown(m, agent);
   if (!verdict) return;
   ++m.stats.tasks_reconciled;
@@ -78,7 +78,7 @@ void on(State& m, const Reconcile& call, Slot framework, const Turn& turn) {
     reconcile(m, framework, claim.task, claim.agent, turn);
   }
   if (!call.tasks.empty()) return;
-  const Text message = latest_state();
+  const Text message = latest_state_message();
   m.tasks.for_each(m.frameworks[framework].tasks,
                    [&](Slot task) { answer_known(m, task, message, turn); });
 }

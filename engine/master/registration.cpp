@@ -27,7 +27,7 @@ void refuse_agent(State& m, SessionId session, std::string_view reason, const Tu
 }
 
 // Refuses a registration and closes the session. The agent keeps its tasks and retries.
-void turn_away(State& m, std::string_view reason, const Turn& turn) {
+void refuse_and_close(State& m, std::string_view reason, const Turn& turn) {
   ++m.stats.refusals;
   turn.out.send(turn.event.session, AgentRefused{Text(reason)});
   turn.out.close(turn.event.session);
@@ -38,7 +38,7 @@ bool admits_domain(State& m, const AgentInfo& info, const Turn& turn) {
   const std::string reason =
       "The agent '" + info.hostname.str() +
       "' has no domain, and the master has --require-agent-domain; start the agent with --domain";
-  turn_away(m, reason, turn);
+  refuse_and_close(m, reason, turn);
   return false;
 }
 
@@ -47,7 +47,7 @@ bool admits_domain(State& m, const AgentInfo& info, const Turn& turn) {
 bool admits_reservations(State& m, const RegisterAgent& message, const Turn& turn) {
   const auto allowed = authorize_static_reservations(m.authorizer, subject_of(message.principal),
                                                      message.info->resources);
-  if (!allowed) turn_away(m, allowed.error().message, turn);
+  if (!allowed) refuse_and_close(m, allowed.error().message, turn);
   return allowed.has_value();
 }
 
@@ -132,7 +132,7 @@ void answer_registration(State& m, Slot slot, const Turn& turn) {
   complete_registration(m, slot, message, turn);
 }
 
-void record_stored(State& m, AgentId id, const Turn& turn) {
+void on_agent_stored(State& m, AgentId id, const Turn& turn) {
   const Slot slot = m.agents.find(id);
   if (slot == kNoSlot) return;
   AgentRecord& agent = m.agents[slot];
@@ -156,7 +156,7 @@ void record_stored(State& m, AgentId id, const Turn& turn) {
 
 // Returns true if the current message is stale, because the agent has since registered from a newer
 // process or session. Nodes and sessions are numbered in order of creation.
-bool is_late(const AgentRecord& agent, const Turn& turn) {
+bool is_stale(const AgentRecord& agent, const Turn& turn) {
   return (agent.node.valid() && turn.event.from < agent.node) ||
          (agent.session.valid() && turn.event.session < agent.session);
 }
@@ -212,7 +212,7 @@ void on(State& m, const RegisterAgent& message, const Turn& turn) {
     ++m.stats.ignored;
     return;
   }
-  if (is_late(agent, turn)) {
+  if (is_stale(agent, turn)) {
     ++m.stats.ignored;
     return;
   }
@@ -233,11 +233,11 @@ void on(State& m, const RegisterAgent& message, const Turn& turn) {
 }
 
 void on_durable(State& m, const AgentAdmitted& record, const Turn& turn) {
-  record_stored(m, record.agent, turn);
+  on_agent_stored(m, record.agent, turn);
 }
 
 void on_durable(State& m, const AgentReachable& record, const Turn& turn) {
-  record_stored(m, record.agent, turn);
+  on_agent_stored(m, record.agent, turn);
 }
 
 }  // namespace meseta::master

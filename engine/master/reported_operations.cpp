@@ -13,9 +13,9 @@ void add_reported_operation(State& m, Slot agent, const OperationStatus& status)
   const Slot operation = m.operations.find(status.uuid);
   if (operation != kNoSlot) {
     OperationRecord& known = m.operations[operation];
-    const bool news =
+    const bool is_update =
         known.status.state == OperationState::Pending || status.state != OperationState::Recovering;
-    if (known.agent == agent && news) known.status = status;
+    if (known.agent == agent && is_update) known.status = status;
     return;
   }
   const Slot framework = status.operation.empty() ? kNoSlot : m.frameworks.find(status.framework);
@@ -28,7 +28,7 @@ void add_reported_operation(State& m, Slot agent, const OperationStatus& status)
 // empty.
 bool can_be_repeated(const OperationRecord& record, const Resources& total) {
   return !record.from.empty() && total.contains(record.from) &&
-         !share_a_volume(volumes_apart(record.to, record.from), total);
+         !share_a_volume(volumes_not_in(record.to, record.from), total);
 }
 
 // Drops an operation that cannot be sent again. Staging tasks that need its new volumes are not
@@ -41,7 +41,7 @@ void drop_lost_operation(State& m, Slot operation, const Turn& turn) {
     const Ref<ExecutorInfo>& executor = task.info->executor;
     if (share_a_volume(record.to, *task.info->resources) ||
         (executor && share_a_volume(record.to, executor->resources))) {
-      task.missed = true;
+      task.missing_at_reregister = true;
     }
   });
   give_up_operation(m, operation, OperationState::Dropped,

@@ -87,22 +87,22 @@ void send_drain(State& m, Slot slot, const Turn& turn) {
   if (drain.spared.empty()) return disarm_drain(m, slot, turn);
   kill_unspared(m, agent, drain, turn);
   if (next == kTimeMax) return disarm_drain(m, slot, turn);
-  agent.sparing = true;
+  agent.drain_delay_armed = true;
   turn.arm(AlarmKind::Drain, agent.id.word(), next);
 }
 
-void drain_delay_over(State& m, AgentId id, const Turn& turn) {
+void on_drain_alarm(State& m, AgentId id, const Turn& turn) {
   const Slot slot = m.agents.find(id);
-  if (slot == kNoSlot || !std::exchange(m.agents[slot].sparing, false)) return;
+  if (slot == kNoSlot || !std::exchange(m.agents[slot].drain_delay_armed, false)) return;
   if (m.agents[slot].state == AgentState::Registered) send_drain(m, slot, turn);
 }
 
 void disarm_drain(State& m, Slot slot, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
-  if (std::exchange(agent.sparing, false)) turn.disarm(AlarmKind::Drain, agent.id.word());
+  if (std::exchange(agent.drain_delay_armed, false)) turn.disarm(AlarmKind::Drain, agent.id.word());
 }
 
-void ask_to_leave(State& m, Slot agent, const Turn& turn) {
+void send_agent_drain_offers(State& m, Slot agent, const Turn& turn) {
   for (const auto& [id, deadline] : drain_deadlines(m, m.agents[agent])) {
     const Slot framework = m.frameworks.find(id);
     if (!m.frameworks[framework].active()) continue;
@@ -110,14 +110,14 @@ void ask_to_leave(State& m, Slot agent, const Turn& turn) {
   }
 }
 
-void tell_of_drains(State& m, Slot framework, const Turn& turn) {
+void notify_of_drains(State& m, Slot framework, const Turn& turn) {
   if (drain_delay_of(m.frameworks[framework]) <= Duration{}) return;
   std::set<Slot> agents;
   m.tasks.for_each(m.frameworks[framework].tasks, [&](Slot task) {
     if (m.agents[m.tasks[task].agent].draining) agents.insert(m.tasks[task].agent);
   });
   for (const Slot agent : agents) {
-    ask_to_leave(m, agent, turn);
+    send_agent_drain_offers(m, agent, turn);
     // Send the drain again, because the framework's delay may have changed.
     if (m.agents[agent].state == AgentState::Registered) send_drain(m, agent, turn);
   }

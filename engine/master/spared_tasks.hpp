@@ -23,13 +23,13 @@ namespace meseta::master {
 // Sends the Drain message to a registered, draining agent, with the frameworks that are still
 // spared. Also sets the alarm for the next drain delay that expires.
 void send_drain(State& m, Slot agent, const Turn& turn);
-void drain_delay_over(State& m, AgentId agent, const Turn& turn);
+void on_drain_alarm(State& m, AgentId agent, const Turn& turn);
 void disarm_drain(State& m, Slot agent, const Turn& turn);
 
 // These two functions send inverse offers that ask frameworks with a drain delay to leave a
-// draining agent, unless these offers already exist. ask_to_leave() covers one agent, and
-// tell_of_drains() covers one framework.
-void ask_to_leave(State& m, Slot agent, const Turn& turn);
-void tell_of_drains(State& m, Slot framework, const Turn& turn);
+// draining agent, unless these offers already exist. send_agent_drain_offers() covers one agent,
+// and notify_of_drains() covers one framework.
+void send_agent_drain_offers(State& m, Slot agent, const Turn& turn);
+void notify_of_drains(State& m, Slot framework, const Turn& turn);
 
 }  // namespace meseta::master

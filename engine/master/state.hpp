@@ -99,7 +99,7 @@ struct Peer {
 
 // The resources that an ended task or executor of a service has released, and that are offered to
 // the same framework first. See declared_services.hpp.
-struct KeptRoom {
+struct KeptResources {
   Text name;
   AgentId agent;
   std::uint16_t role = 0;  // An index into FrameworkRecord::roles.
@@ -194,7 +194,7 @@ struct State {
   Time elected;
   bool has_services = false;  // True if any namespace has declared services to this leader.
   // The resources of ended service tasks that have not been offered to their frameworks yet.
-  std::vector<KeptRoom> kept_room;
+  std::vector<KeptResources> kept_resources;
 
   // The ids of the tasks that were removed together with unreachable agents. It may be null if
   // there are none.

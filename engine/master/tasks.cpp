@@ -22,18 +22,18 @@ std::uint64_t& counter(State& m, TaskState state) {
 }
 
 // Returns the quantities that the task consumes. Shared volumes do not count.
-Quantities taken(const TaskRecord& task) {
+Quantities consumed_by(const TaskRecord& task) {
   const Resources& resources = *task.info->resources;
   return resources.simple() ? resources.scalars() : resources.non_shared().quantities();
 }
 
-void give_back(State& m, Slot slot, Time now) {
+void release_resources(State& m, Slot slot, Time now) {
   if (m.preemption) remove_occupant(m, slot);
   const TaskRecord& task = m.tasks[slot];
   const FrameworkRecord& framework = m.frameworks[task.framework];
   m.allocator->release(framework.id, framework.roles[task.role], m.agents[task.agent].id,
                        *task.info->resources, now);
-  m.allocated -= taken(task);
+  m.allocated -= consumed_by(task);
 }
 
 void kill(State& m, Slot task, std::optional<Duration> grace, const Turn& turn) {
@@ -51,13 +51,13 @@ void kill(State& m, Slot task, std::optional<Duration> grace, const Turn& turn) 
 }  // namespace
 
 Slot add_task(State& m, TaskRecord record) {
-  if (!is_terminal(record.state)) m.allocated += taken(record);
+  if (!is_terminal(record.state)) m.allocated += consumed_by(record);
   ++counter(m, record.state);
   record.history.add(record.state);
   const Slot agent = record.agent;
   const Slot framework = record.framework;
   if (m.unreachable_tasks) forget_unreachable_task(m, {m.frameworks[framework].id, record.name});
-  m.agents[agent].described_bytes += described_bytes(*record.info);
+  m.agents[agent].payload_bytes += payload_bytes(*record.info);
   const Slot task = m.tasks.make(std::move(record));
   m.tasks.enroll(m.agents[agent].tasks, task);
   m.tasks.enroll(m.frameworks[framework].tasks, task);
@@ -73,19 +73,19 @@ void set_state(State& m, Slot task, TaskState state, Time now) {
   record.state = state;
   record.history.add(state);
   if (is_terminal(state)) {
-    if (m.frameworks[record.framework].is_namespace()) keep_room_of(m, task);
-    return give_back(m, task, now);
+    if (m.frameworks[record.framework].is_namespace()) keep_resources_of(m, task);
+    return release_resources(m, task, now);
   }
   if (m.preemption) note_running(m, task);
 }
 
 void remove_task(State& m, Slot task, Time now) {
   const TaskRecord& record = m.tasks[task];
-  if (!is_terminal(record.state)) give_back(m, task, now);
+  if (!is_terminal(record.state)) release_resources(m, task, now);
   if (m.preemption) m.preemption->causes.erase(task);
   --counter(m, record.state);
   m.agents[record.agent].tasks.drop();
-  m.agents[record.agent].described_bytes -= described_bytes(*record.info);
+  m.agents[record.agent].payload_bytes -= payload_bytes(*record.info);
   m.frameworks[record.framework].tasks.drop();
   if (!m.details.empty()) m.details.erase(task);
   m.tasks.release(task);

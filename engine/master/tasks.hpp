@@ -26,7 +26,7 @@ void on(State& m, const KillFrameworkTask& call, const Turn& turn);
 
 // Returns the size of the payloads of the task and its executor. The framework controls this size,
 // and the agent sends these bytes in each registration.
-[[nodiscard]] inline std::uint64_t described_bytes(const TaskInfo& task) {
+[[nodiscard]] inline std::uint64_t payload_bytes(const TaskInfo& task) {
   return task.payload.size() + (task.executor ? task.executor->payload.size() : 0);
 }
 

@@ -15,7 +15,7 @@ namespace meseta::master {
 
 namespace {
 
-bool is_member(const TeamTerms& team, const FrameworkRecord& framework) {
+bool is_member(const TeamSettings& team, const FrameworkRecord& framework) {
   return framework.info &&
          team.has_framework(framework.info->principal.view(), namespace_of(*framework.info).view());
 }
@@ -41,19 +41,19 @@ Quantities used_by(const State& m, const TeamBooks::Team& team) {
 }
 
 bool is_team(const State& m, const Reserver& by) {
-  const auto has_it = [&](const TeamTerms& team) { return is_member(team, *by.framework); };
+  const auto has_it = [&](const TeamSettings& team) { return is_member(team, *by.framework); };
   return by.framework != nullptr ? std::ranges::any_of(m.options.allocator.teams, has_it)
                                  : m.allocator->teams().team_of(by.principal) != nullptr;
 }
 
 // Returns an error if `used` plus `added` exceeds `limits`. `whose` names the owner of the limits
 // in the message, such as "the team 'web'".
-Result<void> check_room(const Quantities& added, const Limits& limits, const Quantities& used,
-                        const std::string& whose) {
+Result<void> check_within_limits(const Quantities& added, const Limits& limits,
+                                 const Quantities& used, const std::string& whose) {
   Result<void> fits;
-  const Limits room = limits.without(used);
+  const Limits remaining = limits.without(used);
   added.for_each([&](const ResourceName& name, Quantity amount) {
-    if (!fits || amount <= room.get(name)) return;
+    if (!fits || amount <= remaining.get(name)) return;
     const std::string prefix = std::string(name.view()) + ":";
     fits = refuse("Reserving " + prefix + to_string(amount) + " would exceed the limit " + prefix +
                   to_string(limits.get(name)) + " of " + whose + ", of which " +
@@ -70,10 +70,10 @@ Result<void> check_team_limit(const State& m, const Reserver& by, const TeamBook
   };
   const Quantities added = counted(conversion.to) - counted(conversion.from);
   const TeamBooks& books = m.allocator->teams();
-  if (books.room(team).cap(added) == added) return {};
+  if (books.remaining(team).cap(added) == added) return {};
   const std::string whose = "the team '" + team.terms.name.str() + "'";
   const Quantities used = used_by(m, team);
-  TRY(check_room(added, team.limits, used, whose));
+  TRY(check_within_limits(added, team.limits, used, whose));
   if (team.limits.without(used).without(books.awaited()).cap(added) == added) return {};
   return refuse("The new leader has not heard from all agents, so it does not know yet how much " +
                 whose + " uses of its limit; try again later");
@@ -110,13 +110,13 @@ Result<void> check_role_limits(const State& m, const Reserver& by, const Convers
     const Quantities added =
         counted_for_role(conversion.to, role, by) - counted_for_role(conversion.from, role, by);
     if (added.empty() || !is_team(m, by)) continue;
-    TRY(check_room(added, limits, consumed_without_offers(m, role),
-                   "the quota of the role '" + role.str() + "'"));
+    TRY(check_within_limits(added, limits, consumed_without_offers(m, role),
+                            "the quota of the role '" + role.str() + "'"));
   }
   return {};
 }
 
-Result<void> check_own_name(const TeamTerms& team, const Conversion& conversion) {
+Result<void> check_team_principal(const TeamSettings& team, const Conversion& conversion) {
   std::vector<Reservation> before;
   conversion.from.for_each([&](const Resource& one) {
     if (one.reserved())
@@ -124,12 +124,12 @@ Result<void> check_own_name(const TeamTerms& team, const Conversion& conversion)
   });
   for (const Resource& one : conversion.to.list()) {
     if (!one.reserved()) continue;
-    for (const Reservation& made : *one.reservations) {
-      if (std::ranges::count(before, made) > 0 ||
-          std::ranges::count(team.principals, made.principal) > 0)
+    for (const Reservation& reservation : *one.reservations) {
+      if (std::ranges::count(before, reservation) > 0 ||
+          std::ranges::count(team.principals, reservation.principal) > 0)
         continue;
-      return refuse("The reservation has the principal '" + made.principal.str() + "'; the team '" +
-                    team.name.str() + "' can reserve only in its own name");
+      return refuse("The reservation has the principal '" + reservation.principal.str() +
+                    "'; the team '" + team.name.str() + "' can reserve only in its own name");
     }
   }
   return {};
@@ -163,7 +163,7 @@ void rescind_for_teams(State& m, const Turn& turn) {
   }
 }
 
-Operation in_name_of_team(const State& m, const Text& caller, Operation operation) {
+Operation with_team_principal(const State& m, const Text& caller, Operation operation) {
   auto* const reserve = std::get_if<Operation::Reserve>(&operation.content);
   if (reserve == nullptr || m.allocator->teams().team_of(caller) == nullptr) return operation;
   Resources named;
@@ -182,8 +182,9 @@ Operation in_name_of_team(const State& m, const Text& caller, Operation operatio
 Result<void> check_reservations(const State& m, const Reserver& by, const Conversion& conversion) {
   if (m.options.allocator.teams.empty()) return {};
   const TeamBooks& books = m.allocator->teams();
-  const TeamTerms* const caller = by.framework == nullptr ? books.team_of(by.principal) : nullptr;
-  if (caller != nullptr) TRY(check_own_name(*caller, conversion));
+  const TeamSettings* const caller =
+      by.framework == nullptr ? books.team_of(by.principal) : nullptr;
+  if (caller != nullptr) TRY(check_team_principal(*caller, conversion));
   for (const TeamBooks::Team& team : books.limited())
     TRY(check_team_limit(m, by, team, conversion));
   return check_role_limits(m, by, conversion);

@@ -35,7 +35,8 @@ struct Reserver {
 
 // If `operation` is a RESERVE and `caller` belongs to a team, returns it with `caller` as the
 // principal of each new reservation that names none. Otherwise returns it unchanged.
-[[nodiscard]] Operation in_name_of_team(const State& m, const Text& caller, Operation operation);
+[[nodiscard]] Operation with_team_principal(const State& m, const Text& caller,
+                                            Operation operation);
 // Returns an error if the conversion would take a team above its limit, if it lets a team take a
 // role above its quota limit, or if a team reserves under another principal. Outstanding offers do
 // not count toward the limits, because they can be rescinded.

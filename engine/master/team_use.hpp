@@ -7,7 +7,7 @@
 namespace meseta {
 
 struct TeamUse {
-  TeamTerms terms;
+  TeamSettings terms;
   // The resources that the team's tasks use, plus those that it has reserved. Offers do not count.
   Quantities used;
   // How much more the team might be using on agents that have not reregistered with a new leader

@@ -28,7 +28,7 @@ TaskState without_partitions(TaskState state) {
 // Tells the allocator whether the task's GPU cards have failed or are working. A failure after the
 // task's start counts only for namespaces. Programs fail for many reasons, and other frameworks may
 // rely on how their cards are packed.
-void note_cards(State& m, const TaskRecord& task, const StatusUpdate& status) {
+void report_cards(State& m, const TaskRecord& task, const StatusUpdate& status) {
   const AgentId agent = m.agents[task.agent].id;
   // For a namespace, check latest_state, because the task's resources are offered again as soon as
   // that state is terminal.
@@ -45,11 +45,11 @@ void note_cards(State& m, const TaskRecord& task, const StatusUpdate& status) {
 
 // Applies a status update to the task's record. The record gets the agent's latest state, even if
 // the framework receives the update for that state only later.
-void note(State& m, Slot task, const StatusUpdate& status, Time now) {
+void apply_status(State& m, Slot task, const StatusUpdate& status, Time now) {
   TaskRecord& record = m.tasks[task];
   const bool repeated = status.uuid.valid() && status.uuid == record.status_uuid &&
                         status.latest_state == record.state;
-  if (!repeated && status.latest_state != TaskState::Finished) note_cards(m, record, status);
+  if (!repeated && status.latest_state != TaskState::Finished) report_cards(m, record, status);
   record.status_state = status.state;
   record.status_uuid = status.uuid;
   record.has_status = true;
@@ -146,7 +146,7 @@ void on(State& m, const Update& message, Slot agent, const Turn& turn) {
       return on(m, Update{as_preempted(status, *cause)}, agent, turn);
     }
   }
-  if (task != kNoSlot) note(m, task, status, turn.now);
+  if (task != kNoSlot) apply_status(m, task, status, turn.now);
   tell(m, framework, status, turn);
   // An update without a uuid is never acknowledged, so complete the task immediately.
   if (task != kNoSlot && !status.uuid.valid() && is_terminal(status.state)) {

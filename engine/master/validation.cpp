@@ -62,16 +62,16 @@ Result<void> validate_span(std::string_view what, Duration span) {
   return refuse(std::string(what) + " is " + print_seconds(span.ns) + "; expected 0 or more");
 }
 
-Result<void> validate_supervision(const Supervision& terms) {
+Result<void> validate_supervision(const Supervision& supervision) {
   const std::pair<std::string_view, Duration> spans[] = {
-      {"Task's max completion time", terms.completion_max},
-      {"Delay of the task's check", terms.status.delay},
-      {"Interval of the task's check", terms.status.interval},
-      {"Timeout of the task's check", terms.status.timeout},
-      {"Delay of the task's health check", terms.health.delay},
-      {"Interval of the task's health check", terms.health.interval},
-      {"Timeout of the task's health check", terms.health.timeout},
-      {"Grace period of the task's health check", terms.health_grace}};
+      {"Task's max completion time", supervision.completion_max},
+      {"Delay of the task's check", supervision.status.delay},
+      {"Interval of the task's check", supervision.status.interval},
+      {"Timeout of the task's check", supervision.status.timeout},
+      {"Delay of the task's health check", supervision.health.delay},
+      {"Interval of the task's health check", supervision.health.interval},
+      {"Timeout of the task's health check", supervision.health.timeout},
+      {"Grace period of the task's health check", supervision.health_grace}};
   for (const auto& [what, span] : spans) {
     TRY(validate_span(what, span));
   }

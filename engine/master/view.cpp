@@ -20,8 +20,8 @@ View::View(const Master& master, const Subject& subject)
       executors_(master.authorizer().approver(subject, Action::ViewExecutors)),
       roles_(master.authorizer().approver(subject, Action::ViewRoles)),
       quotas_(master.authorizer().approver(subject, Action::GetQuotas)),
-      schedule_(master.authorizer().permits(subject, Action::GetMaintenanceSchedules, {})),
-      statuses_(master.authorizer().permits(subject, Action::GetMaintenanceStatuses, {})) {
+      may_see_schedule_(master.authorizer().permits(subject, Action::GetMaintenanceSchedules, {})),
+      may_see_statuses_(master.authorizer().permits(subject, Action::GetMaintenanceStatuses, {})) {
   CHECK(master.leading());
 }
 
@@ -50,18 +50,19 @@ Resources View::visible(const Resources& resources) const {
 }
 
 std::vector<MaintenanceWindow> View::maintenance_schedule() const {
-  return schedule_ ? master_.registry().maintenance().schedule() : std::vector<MaintenanceWindow>();
+  return may_see_schedule_ ? master_.registry().maintenance().schedule()
+                           : std::vector<MaintenanceWindow>();
 }
 
 bool View::same_as(const View& other) const {
   return frameworks_.same_as(other.frameworks_) && tasks_.same_as(other.tasks_) &&
          executors_.same_as(other.executors_) && roles_.same_as(other.roles_) &&
-         quotas_.same_as(other.quotas_) && schedule_ == other.schedule_ &&
-         statuses_ == other.statuses_;
+         quotas_.same_as(other.quotas_) && may_see_schedule_ == other.may_see_schedule_ &&
+         may_see_statuses_ == other.may_see_statuses_;
 }
 
 std::vector<Machine> View::machines_down() const {
-  if (!statuses_) return {};
+  if (!may_see_statuses_) return {};
   const auto& down = master_.registry().maintenance().down();
   return {down.begin(), down.end()};
 }

@@ -56,8 +56,8 @@ class View {
   Approver executors_;
   Approver roles_;
   Approver quotas_;
-  bool schedule_;  // Whether the subject may see the maintenance schedule.
-  bool statuses_;  // Whether the subject may see which machines are down.
+  bool may_see_schedule_;  // Whether the subject may see the maintenance schedule.
+  bool may_see_statuses_;  // Whether the subject may see which machines are down.
 };
 
 }  // namespace meseta

@@ -28,10 +28,10 @@ void Registry::on(const AgentAdmitted& record) {
   if (gone(record.agent)) return;
   Agent& agent = agents_[record.agent];
   agent.info = record.info;
-  reach(record.agent, agent);
+  mark_reachable(record.agent, agent);
 }
 
-void Registry::reach(AgentId id, Agent& agent) {
+void Registry::mark_reachable(AgentId id, Agent& agent) {
   if (!agent.reachable) unreachable_.erase({agent.unreachable_since, id});
   agent.reachable = true;
   agent.unreachable_since = {};
@@ -41,7 +41,7 @@ void Registry::reach(AgentId id, Agent& agent) {
 void Registry::forget(AgentId id) {
   const auto found = agents_.find(id);
   if (found == agents_.end()) return;
-  reach(id, found->second);
+  mark_reachable(id, found->second);
   agents_.erase(found);
 }
 
@@ -56,7 +56,7 @@ void Registry::on(const AgentUnreachable& record) {
 
 void Registry::on(const AgentReachable& record) {
   const auto found = agents_.find(record.agent);
-  if (found != agents_.end()) reach(record.agent, found->second);
+  if (found != agents_.end()) mark_reachable(record.agent, found->second);
 }
 
 void Registry::on(const AgentDeactivated& record) {

@@ -112,7 +112,7 @@ class Registry {
   void on(const Other&) {}
 
   void forget(AgentId id);
-  void reach(AgentId id, Agent& agent);
+  void mark_reachable(AgentId id, Agent& agent);
 
   Options options_;
   std::map<AgentId, Agent> agents_;

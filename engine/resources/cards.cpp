@@ -12,12 +12,12 @@ namespace meseta {
 
 namespace {
 
-constexpr std::uint32_t kInPlace = 8;
+constexpr std::uint32_t kInlineCards = 8;
 constexpr std::uint32_t kLaneMax = 0xffff;
 
 // The amounts of cards 0 to 7 as an array. Their order in the array depends on the CPU's byte
 // order, which does not matter for element-wise operations.
-using Lanes = std::array<std::uint16_t, kInPlace>;
+using Lanes = std::array<std::uint16_t, kInlineCards>;
 
 Lanes lanes(std::uint64_t low, std::uint64_t high) {
   return std::bit_cast<Lanes>(std::array<std::uint64_t, 2>{low, high});
@@ -36,21 +36,22 @@ std::uint16_t difference(std::uint16_t a, std::uint16_t b) {
 Cards Cards::whole(std::uint32_t count) {
   CHECK(count <= kCountMax);
   Cards cards;
-  More more;
+  Overflow more;
   for (std::uint32_t card = 0; card < count; ++card) {
-    if (card < kInPlace) {
+    if (card < kInlineCards) {
       cards.set(card, kMilliMax);
     } else {
       more.push_back(kMilliMax);
     }
   }
-  cards.set_more(std::move(more));
+  cards.set_overflow(std::move(more));
   return cards;
 }
 
 std::uint32_t Cards::get(std::uint32_t card) const {
-  if (card < kInPlace) return ((card < 4 ? low_ : high_) >> (card % 4 * 16)) & kLaneMax;
-  return more_ && card - kInPlace < more_->size() ? (*more_)[card - kInPlace] : 0;
+  if (card < kInlineCards) return ((card < 4 ? low_ : high_) >> (card % 4 * 16)) & kLaneMax;
+  return overflow_ && card - kInlineCards < overflow_->size() ? (*overflow_)[card - kInlineCards]
+                                                              : 0;
 }
 
 void Cards::set(std::uint32_t card, std::uint32_t milli) {
@@ -60,21 +61,21 @@ void Cards::set(std::uint32_t card, std::uint32_t milli) {
 }
 
 void Cards::put(std::uint32_t card, std::uint32_t milli) {
-  if (card < kInPlace) {
+  if (card < kInlineCards) {
     std::uint64_t& word = card < 4 ? low_ : high_;
     const std::uint32_t shift = card % 4 * 16;
     word = (word & ~(std::uint64_t{kLaneMax} << shift)) | (std::uint64_t{milli} << shift);
     return;
   }
-  More more = more_ ? *more_ : More{};
-  if (more.size() <= card - kInPlace) more.resize(card - kInPlace + 1);
-  more[card - kInPlace] = static_cast<std::uint16_t>(milli);
-  set_more(std::move(more));
+  Overflow more = overflow_ ? *overflow_ : Overflow{};
+  if (more.size() <= card - kInlineCards) more.resize(card - kInlineCards + 1);
+  more[card - kInlineCards] = static_cast<std::uint16_t>(milli);
+  set_overflow(std::move(more));
 }
 
-void Cards::set_more(More more) {
+void Cards::set_overflow(Overflow more) {
   while (!more.empty() && more.back() == 0) more.pop_back();
-  more_ = more.empty() ? nullptr : make_ref(std::move(more));
+  overflow_ = more.empty() ? nullptr : make_ref(std::move(more));
 }
 
 Quantity Cards::total() const {
@@ -86,14 +87,14 @@ Quantity Cards::total() const {
     return static_cast<std::int64_t>((pairs & 0xffff'ffffU) + (pairs >> 32U));
   };
   std::int64_t milli = fold(low_) + fold(high_);
-  if (more_) {
-    for (const std::uint16_t card : *more_) milli += card;
+  if (overflow_) {
+    for (const std::uint16_t card : *overflow_) milli += card;
   }
   return {milli};
 }
 
 std::uint32_t Cards::end() const {
-  if (more_) return kInPlace + static_cast<std::uint32_t>(more_->size());
+  if (overflow_) return kInlineCards + static_cast<std::uint32_t>(overflow_->size());
   const auto used = [](std::uint64_t word) {
     return (64U - static_cast<std::uint32_t>(std::countl_zero(word)) + 15U) / 16U;
   };
@@ -106,44 +107,45 @@ std::uint32_t Cards::count() const {
   return cards;
 }
 
-void Cards::add_some(const Cards& other) {
+void Cards::add_nonempty(const Cards& other) {
   const Lanes a = lanes(low_, high_);
   const Lanes b = lanes(other.low_, other.high_);
   Lanes c{};
-  for (std::size_t i = 0; i < kInPlace; ++i) c[i] = sum(a[i], b[i]);
+  for (std::size_t i = 0; i < kInlineCards; ++i) c[i] = sum(a[i], b[i]);
   const auto words = std::bit_cast<std::array<std::uint64_t, 2>>(c);
   low_ = words[0];
   high_ = words[1];
-  if (!other.more_) return;
-  More more = more_ ? *more_ : More{};
-  more.resize(std::max(more.size(), other.more_->size()));
-  for (std::size_t i = 0; i < other.more_->size(); ++i) more[i] = sum(more[i], (*other.more_)[i]);
-  set_more(std::move(more));
+  if (!other.overflow_) return;
+  Overflow more = overflow_ ? *overflow_ : Overflow{};
+  more.resize(std::max(more.size(), other.overflow_->size()));
+  for (std::size_t i = 0; i < other.overflow_->size(); ++i)
+    more[i] = sum(more[i], (*other.overflow_)[i]);
+  set_overflow(std::move(more));
 }
 
-void Cards::subtract_some(const Cards& other) {
+void Cards::subtract_nonempty(const Cards& other) {
   const Lanes a = lanes(low_, high_);
   const Lanes b = lanes(other.low_, other.high_);
   Lanes c{};
-  for (std::size_t i = 0; i < kInPlace; ++i) c[i] = difference(a[i], b[i]);
+  for (std::size_t i = 0; i < kInlineCards; ++i) c[i] = difference(a[i], b[i]);
   const auto words = std::bit_cast<std::array<std::uint64_t, 2>>(c);
   low_ = words[0];
   high_ = words[1];
-  if (!other.more_ || !more_) return;
-  More more = *more_;
-  const std::size_t both = std::min(more.size(), other.more_->size());
-  for (std::size_t i = 0; i < both; ++i) more[i] = difference(more[i], (*other.more_)[i]);
-  set_more(std::move(more));
+  if (!other.overflow_ || !overflow_) return;
+  Overflow more = *overflow_;
+  const std::size_t both = std::min(more.size(), other.overflow_->size());
+  for (std::size_t i = 0; i < both; ++i) more[i] = difference(more[i], (*other.overflow_)[i]);
+  set_overflow(std::move(more));
 }
 
-bool Cards::contains_some(const Cards& other) const {
+bool Cards::contains_nonempty(const Cards& other) const {
   const Lanes a = lanes(low_, high_);
   const Lanes b = lanes(other.low_, other.high_);
   unsigned missing = 0;
-  for (std::size_t i = 0; i < kInPlace; ++i) missing |= difference(b[i], a[i]);
+  for (std::size_t i = 0; i < kInlineCards; ++i) missing |= difference(b[i], a[i]);
   if (missing != 0) return false;
-  if (!other.more_) return true;
-  for (std::uint32_t card = kInPlace; card < other.end(); ++card) {
+  if (!other.overflow_) return true;
+  for (std::uint32_t card = kInlineCards; card < other.end(); ++card) {
     if (get(card) < other.get(card)) return false;
   }
   return true;
@@ -213,8 +215,8 @@ Result<void> Cards::validate() const {
 std::strong_ordering operator<=>(const Cards& a, const Cards& b) {
   if (const auto order = a.low_ <=> b.low_; order != 0) return order;
   if (const auto order = a.high_ <=> b.high_; order != 0) return order;
-  const Cards::More none;
-  return (a.more_ ? *a.more_ : none) <=> (b.more_ ? *b.more_ : none);
+  const Cards::Overflow none;
+  return (a.overflow_ ? *a.overflow_ : none) <=> (b.overflow_ ? *b.overflow_ : none);
 }
 
 std::string to_string(const Cards& cards) {

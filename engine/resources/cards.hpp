@@ -45,7 +45,7 @@ class Cards {
   // range, if the card is already set, or if the amount is not from 1 to 1000.
   [[nodiscard]] Result<void> take_named(std::uint64_t card, std::uint64_t milli);
 
-  [[nodiscard]] bool empty() const { return low_ == 0 && high_ == 0 && !more_; }
+  [[nodiscard]] bool empty() const { return low_ == 0 && high_ == 0 && !overflow_; }
   [[nodiscard]] Quantity total() const;
   // Returns the number of cards whose amount is more than 0.
   [[nodiscard]] std::uint32_t count() const;
@@ -59,14 +59,14 @@ class Cards {
     if (empty()) {
       *this = other;
     } else {
-      add_some(other);
+      add_nonempty(other);
     }
   }
   void subtract(const Cards& other) {
-    if (!other.empty()) subtract_some(other);
+    if (!other.empty()) subtract_nonempty(other);
   }
   [[nodiscard]] bool contains(const Cards& other) const {
-    return other.empty() || *this == other || contains_some(other);
+    return other.empty() || *this == other || contains_nonempty(other);
   }
 
   // Returns a subset with a total of at most `amount`, taken from the lowest card numbers first.
@@ -88,7 +88,7 @@ class Cards {
   [[nodiscard]] Result<void> validate() const;
 
   friend bool operator==(const Cards& a, const Cards& b) {
-    return a.low_ == b.low_ && a.high_ == b.high_ && a.more_ == b.more_;
+    return a.low_ == b.low_ && a.high_ == b.high_ && a.overflow_ == b.overflow_;
   }
   friend std::strong_ordering operator<=>(const Cards& a, const Cards& b);
 
@@ -96,17 +96,17 @@ class Cards {
   static void visit_fields(Self& self, V&& v) {
     v("low", self.low_);
     v("high", self.high_);
-    v("more", self.more_);
+    v("more", self.overflow_);
   }
 
  private:
-  using More = std::vector<std::uint16_t>;
+  using Overflow = std::vector<std::uint16_t>;
 
-  void add_some(const Cards& other);
-  void subtract_some(const Cards& other);
-  [[nodiscard]] bool contains_some(const Cards& other) const;
+  void add_nonempty(const Cards& other);
+  void subtract_nonempty(const Cards& other);
+  [[nodiscard]] bool contains_nonempty(const Cards& other) const;
   void put(std::uint32_t card, std::uint32_t milli);
-  void set_more(More more);
+  void set_overflow(Overflow more);
 
   // `low_` holds the amounts of cards 0 to 3, and `high_` those of cards 4 to 7. Each card takes 16
   // bits, and the lowest card number is in the lowest bits.
@@ -114,7 +114,7 @@ class Cards {
   std::uint64_t high_ = 0;
 
   // The amounts of the cards from number 8 on, without trailing zeros. Null if there are none.
-  Ref<More> more_;
+  Ref<Overflow> overflow_;
 };
 
 // Formats the cards as text, such as `{0:1000, 1:250}`, or `{}` for an empty set.

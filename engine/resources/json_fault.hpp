@@ -13,7 +13,7 @@ namespace meseta {
 struct JsonFault {
   enum class Kind : std::uint8_t {
     Syntax,
-    Word,           // A value is not valid JSON. The message quotes that value.
+    InvalidValue,   // A value is not valid JSON. The message quotes that value.
     RepeatedField,  // An object has the same field twice. The message quotes the field's name.
     Limit,          // The text is too long, or is nested too deeply.
   };
@@ -23,7 +23,7 @@ struct JsonFault {
   std::string what;  // The error message without the `column N: ` prefix.
 
   // Returns the beginning of the message, such as `column 7: `.
-  [[nodiscard]] std::string place() const { return "column " + std::to_string(column) + ": "; }
+  [[nodiscard]] std::string prefix() const { return "column " + std::to_string(column) + ": "; }
 };
 
 // Returns why parse_json() rejects the text, or no value if parse_json() accepts it.

@@ -54,7 +54,7 @@ class ResourceReader {
 
   std::string_view default_role_;
   std::optional<Refusal> problem_;
-  const std::vector<JsonValue> none_;
+  const std::vector<JsonValue> empty_array_;
 };
 
 bool ResourceReader::expect(const JsonValue& json, Kind kind, std::string_view form) {
@@ -102,7 +102,7 @@ std::uint64_t ResourceReader::number_field(const JsonValue& object, std::string_
 const std::vector<JsonValue>& ResourceReader::array_field(const JsonValue& object,
                                                           std::string_view key) {
   const JsonValue* field = object.find(key);
-  if (field == nullptr || !expect(*field, Kind::Array, "an array")) return none_;
+  if (field == nullptr || !expect(*field, Kind::Array, "an array")) return empty_array_;
   return field->items;
 }
 

@@ -107,7 +107,7 @@ class Reader {
       value.kind = JsonValue::Kind::Number;
     } else {
       return word.empty() ? fail(JsonFault::Kind::Syntax, value.column, "expected a JSON value")
-                          : fail(JsonFault::Kind::Word, value.column,
+                          : fail(JsonFault::Kind::InvalidValue, value.column,
                                  quote_input(word) + " is not a JSON value");
     }
     return value;
@@ -121,7 +121,7 @@ class Reader {
       auto item = read(depth + 1);
       if (!item) return item;
       value.items.push_back(*std::move(item));
-      const auto more = another(']');
+      const auto more = consume_comma(']');
       TRY(more);
       if (!*more) break;
     }
@@ -148,7 +148,7 @@ class Reader {
       if (!field) return field;
       value.keys.push_back(*std::move(key));
       value.items.push_back(*std::move(field));
-      const auto more = another('}');
+      const auto more = consume_comma('}');
       TRY(more);
       if (!*more) break;
     }
@@ -158,7 +158,7 @@ class Reader {
 
   // Consumes a comma if one follows, and returns whether it did. A trailing comma directly before
   // the closing bracket `end` is an error in JSON, although many other languages allow it.
-  Result<bool> another(char end) {
+  Result<bool> consume_comma(char end) {
     cursor_.skip_blanks();
     const std::size_t comma = cursor_.column();
     if (!cursor_.take(',')) return false;
@@ -197,14 +197,14 @@ class Reader {
       text += kBytes[known];
       return {};
     }
-    const auto unit = read_unit();
+    const auto unit = read_code_unit();
     TRY(unit);
     std::uint32_t point = *unit;
     if (Utf16::is_first_surrogate(*unit)) {
       const bool second = cursor_.peek() == '\\';
       if (second) cursor_.step();
       const auto low = second
-                           ? read_unit()
+                           ? read_code_unit()
                            : fail_here("unpaired surrogate in a string; expected two \\u escapes");
       TRY(low);
       if (!Utf16::is_second_surrogate(*low))
@@ -218,7 +218,7 @@ class Reader {
   }
 
   // Reads the `uXXXX` of a Unicode escape, after the backslash, and returns the UTF-16 code unit.
-  Result<std::uint16_t> read_unit() {
+  Result<std::uint16_t> read_code_unit() {
     if (cursor_.peek() != 'u') return fail_here("unknown escape; expected one such as \\n");
     cursor_.step();
     std::uint16_t unit = 0;

@@ -20,8 +20,8 @@ const std::vector<Quantities::Amount>& list_of(const Ref<std::vector<Quantities:
 // Calls `visit(name, amount in a, amount in b)` for each name in either of the two sorted lists. An
 // absent amount is passed as 0.
 template <class Visit>
-void for_both(const std::vector<Quantities::Amount>& a, const std::vector<Quantities::Amount>& b,
-              Visit&& visit) {
+void for_each_name(const std::vector<Quantities::Amount>& a,
+                   const std::vector<Quantities::Amount>& b, Visit&& visit) {
   auto x = a.begin();
   auto y = b.begin();
   while (x != a.end() || y != b.end()) {
@@ -45,11 +45,11 @@ template <class Combine>
 void Quantities::combine_others(const Quantities& other, Combine&& combine) {
   if (!others_ && !other.others_) return;
   std::vector<Amount> combined;
-  for_both(list_of(others_), list_of(other.others_),
-           [&](const ResourceName& name, Quantity mine, Quantity theirs) {
-             const Quantity amount = combine(mine, theirs);
-             if (amount > Quantity{}) combined.push_back({name, amount});
-           });
+  for_each_name(list_of(others_), list_of(other.others_),
+                [&](const ResourceName& name, Quantity left, Quantity right) {
+                  const Quantity amount = combine(left, right);
+                  if (amount > Quantity{}) combined.push_back({name, amount});
+                });
   others_ = combined.empty() ? nullptr : make_ref(std::move(combined));
 }
 
@@ -95,14 +95,14 @@ void Quantities::subtract(const ResourceName& name, Quantity quantity) {
 }
 
 void Quantities::add_others(const Quantities& other) {
-  combine_others(other, [](Quantity mine, Quantity theirs) {
-    CHECK(mine + theirs <= kQuantityMax);
-    return mine + theirs;
+  combine_others(other, [](Quantity left, Quantity right) {
+    CHECK(left + right <= kQuantityMax);
+    return left + right;
   });
 }
 
 void Quantities::subtract_others(const Quantities& other) {
-  combine_others(other, [](Quantity mine, Quantity theirs) { return mine.without(theirs); });
+  combine_others(other, [](Quantity left, Quantity right) { return left.without(right); });
 }
 
 bool Quantities::addable(const Quantities& other) const {
@@ -110,10 +110,10 @@ bool Quantities::addable(const Quantities& other) const {
   for (std::size_t i = 0; i < kKnownNames; ++i) {
     fits = fits && meseta::addable(known_[i], other.known_[i]);
   }
-  for_both(list_of(others_), list_of(other.others_),
-           [&](const ResourceName&, Quantity mine, Quantity theirs) {
-             fits = fits && meseta::addable(mine, theirs);
-           });
+  for_each_name(list_of(others_), list_of(other.others_),
+                [&](const ResourceName&, Quantity left, Quantity right) {
+                  fits = fits && meseta::addable(left, right);
+                });
   return fits;
 }
 
@@ -129,8 +129,7 @@ Quantities Quantities::min(const Quantities& other) const {
   for (std::size_t i = 0; i < kKnownNames; ++i) {
     result.known_[i] = std::min(known_[i], other.known_[i]);
   }
-  result.combine_others(other,
-                        [](Quantity mine, Quantity theirs) { return std::min(mine, theirs); });
+  result.combine_others(other, [](Quantity left, Quantity right) { return std::min(left, right); });
   return result;
 }
 
@@ -139,8 +138,7 @@ Quantities Quantities::max(const Quantities& other) const {
   for (std::size_t i = 0; i < kKnownNames; ++i) {
     result.known_[i] = std::max(known_[i], other.known_[i]);
   }
-  result.combine_others(other,
-                        [](Quantity mine, Quantity theirs) { return std::max(mine, theirs); });
+  result.combine_others(other, [](Quantity left, Quantity right) { return std::max(left, right); });
   return result;
 }
 

@@ -13,12 +13,14 @@ namespace {
 
 // Returns true if a range that starts at `begin` overlaps or directly follows an earlier range that
 // ends at `end`.
-bool joins(std::uint64_t end, std::uint64_t begin) { return begin <= end || begin - end == 1; }
+bool overlaps_or_touches(std::uint64_t end, std::uint64_t begin) {
+  return begin <= end || begin - end == 1;
+}
 
 // Appends `range` to a sorted list, and merges it with the last range if the two overlap or touch.
 // `range` must not begin before the last range does.
 void append(std::vector<Range>& list, Range range) {
-  if (!list.empty() && joins(list.back().end, range.begin)) {
+  if (!list.empty() && overlaps_or_touches(list.back().end, range.begin)) {
     list.back().end = std::max(list.back().end, range.end);
   } else {
     list.push_back(range);
@@ -36,7 +38,7 @@ Ranges::Ranges(std::vector<Range> ranges) {
     CHECK(range.begin <= range.end);
     append(canonical, range);
   }
-  hold(std::move(canonical));
+  assign(std::move(canonical));
 }
 
 Result<Ranges> Ranges::validated(std::vector<Range> ranges) {
@@ -60,7 +62,7 @@ Result<Ranges> Ranges::validated(std::vector<Range> ranges) {
 
 const std::vector<Range>& Ranges::list() const { return list_ ? *list_ : kNoRanges; }
 
-void Ranges::hold(std::vector<Range> canonical) {
+void Ranges::assign(std::vector<Range> canonical) {
   list_ = canonical.empty() ? nullptr : make_ref(std::move(canonical));
 }
 
@@ -88,7 +90,7 @@ void Ranges::add(const Ranges& other) {
   std::vector<Range> sum;
   sum.reserve(both.size());
   for (const Range& range : both) append(sum, range);
-  hold(std::move(sum));
+  assign(std::move(sum));
 }
 
 void Ranges::subtract(const Ranges& other) {
@@ -108,15 +110,16 @@ void Ranges::subtract(const Ranges& other) {
     }
     if (!gone) left.push_back(range);
   }
-  hold(std::move(left));
+  assign(std::move(left));
 }
 
 bool Ranges::contains(const Ranges& other) const {
   if (other.empty() || list_.same(other.list_)) return true;
-  auto mine = list().begin();
+  auto candidate = list().begin();
   for (const Range& range : other.list()) {
-    while (mine != list().end() && mine->end < range.begin) ++mine;
-    if (mine == list().end() || mine->begin > range.begin || mine->end < range.end) return false;
+    while (candidate != list().end() && candidate->end < range.begin) ++candidate;
+    if (candidate == list().end() || candidate->begin > range.begin || candidate->end < range.end)
+      return false;
   }
   return true;
 }

@@ -67,7 +67,7 @@ class Ranges {
   }
 
  private:
-  void hold(std::vector<Range> canonical);
+  void assign(std::vector<Range> canonical);
 
   Ref<std::vector<Range>> list_;  // The ranges, sorted and merged. Null if the set is empty.
 };

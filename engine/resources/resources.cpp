@@ -25,7 +25,7 @@ struct IdentityLess {
 // Returns the range of entries in the sorted `list` that differ from `resource` only in their
 // value.
 template <class Entries>
-auto alike(Entries& list, const Resource& resource) {
+auto identity_range(Entries& list, const Resource& resource) {
   if (list.size() == 1) {  // A fast path for the usual list, whose only entry is the ports.
     const auto order = list.front().compare_identity(resource);
     return std::pair(list.begin() + (order < 0 ? 1 : 0), list.begin() + (order <= 0 ? 1 : 0));
@@ -33,7 +33,7 @@ auto alike(Entries& list, const Resource& resource) {
   return std::equal_range(list.begin(), list.end(), resource, IdentityLess{});
 }
 
-bool same_but_for_uses(const Resource& a, Resource b) {
+bool equal_ignoring_uses(const Resource& a, Resource b) {
   b.uses = a.uses;
   return a == b;
 }
@@ -47,10 +47,10 @@ void merge_value(Resource& into, const Resource& resource) {
 }
 
 void add_entry(List& list, const Resource& resource) {
-  const auto [begin, end] = alike(list, resource);
+  const auto [begin, end] = identity_range(list, resource);
   if (resource.shared) {
     const auto same = std::find_if(
-        begin, end, [&](const Resource& entry) { return same_but_for_uses(entry, resource); });
+        begin, end, [&](const Resource& entry) { return equal_ignoring_uses(entry, resource); });
     if (same != end) {
       same->uses += resource.uses;
       return;
@@ -74,11 +74,11 @@ void subtract_cards(Cards& cards, const Cards& taken, Quantity& left) {
 }
 
 void subtract_entry(List& list, const Resource& resource) {
-  const auto [begin, end] = alike(list, resource);
+  const auto [begin, end] = identity_range(list, resource);
   if (begin == end) return;
   if (resource.shared) {
     const auto same = std::find_if(
-        begin, end, [&](const Resource& entry) { return same_but_for_uses(entry, resource); });
+        begin, end, [&](const Resource& entry) { return equal_ignoring_uses(entry, resource); });
     if (same == end) return;
     if (same->uses > resource.uses) {
       same->uses -= resource.uses;
@@ -107,14 +107,14 @@ bool contains_cards(const Cards& cards, const Cards& wanted, Quantity wanted_gpu
 // Returns true if `list` contains `resource`, which is an entry of `other`. If `other` has an
 // indivisible entry several times, `list` must have that entry at least as often.
 bool contains_entry(const List& list, const List& other, const Resource& resource) {
-  const auto [begin, end] = alike(list, resource);
+  const auto [begin, end] = identity_range(list, resource);
   if (resource.shared) {
     return std::any_of(begin, end, [&](const Resource& entry) {
-      return entry.uses >= resource.uses && same_but_for_uses(entry, resource);
+      return entry.uses >= resource.uses && equal_ignoring_uses(entry, resource);
     });
   }
   if (!resource.divisible()) {
-    const auto [first, last] = alike(other, resource);
+    const auto [first, last] = identity_range(other, resource);
     return std::count(begin, end, resource) >= std::count(first, last, resource);
   }
   return begin != end && begin->scalar >= resource.scalar &&
@@ -130,7 +130,7 @@ Resources::Resources(const std::vector<Resource>& entries) {
 
 const Resources::List& Resources::rest() const { return rest_ ? *rest_ : kNoList; }
 
-void Resources::hold(List list) { rest_ = list.empty() ? nullptr : make_ref(std::move(list)); }
+void Resources::set_rest(List list) { rest_ = list.empty() ? nullptr : make_ref(std::move(list)); }
 
 std::size_t Resources::plain_index(const Resource& resource) {
   const bool plain = resource.kind == ValueKind::Scalar && !resource.reservations &&
@@ -173,7 +173,7 @@ void Resources::add(const Resource& resource) {
   }
   List list = rest();
   add_entry(list, resource);
-  hold(std::move(list));
+  set_rest(std::move(list));
 }
 
 void Resources::add_rest(const Resources& other) {
@@ -185,7 +185,7 @@ void Resources::add_rest(const Resources& other) {
   list.reserve(rest().size() + 1);
   list.assign(rest().begin(), rest().end());
   for (const Resource& resource : other.rest()) add_entry(list, resource);
-  hold(std::move(list));
+  set_rest(std::move(list));
 }
 
 void Resources::subtract_saturating(const Resources& other) {
@@ -213,7 +213,7 @@ void Resources::subtract_rest(const Resources& other) {
     }
   }
   for (; next != other.rest().end(); ++next) subtract_entry(list, *next);
-  hold(std::move(list));
+  set_rest(std::move(list));
 }
 
 bool Resources::contains_rest(const Resources& other) const {

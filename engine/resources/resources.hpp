@@ -153,7 +153,7 @@ class Resources {
   static std::size_t plain_index(const Resource& resource);
   [[nodiscard]] Resource plain(std::size_t index) const;
   [[nodiscard]] const List& rest() const;
-  void hold(List list);
+  void set_rest(List list);
   void sum_rest(Quantities& sums) const;  // Adds the scalars in `rest_` to `sums`.
   void add_rest(const Resources& other);
   void subtract_rest(const Resources& other);
@@ -269,7 +269,7 @@ Resources Resources::filter(Keep&& keep) const {
   }
   List list;
   std::copy_if(rest().begin(), rest().end(), std::back_inserter(list), keeps);
-  kept.hold(std::move(list));
+  kept.set_rest(std::move(list));
   return kept;
 }
 

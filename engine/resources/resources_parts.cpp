@@ -28,7 +28,7 @@ using Entries = Ref<std::vector<Resource>>;
 // Returns the entries for which `keep` is true. If that is all of them, returns the same shared
 // list instead of a copy.
 template <class Keep>
-Entries kept(const Entries& entries, Keep&& keep) {
+Entries filtered(const Entries& entries, Keep&& keep) {
   if (!entries || std::all_of(entries->begin(), entries->end(), keep)) return entries;
   std::vector<Resource> some;
   std::copy_if(entries->begin(), entries->end(), std::back_inserter(some), keep);
@@ -42,19 +42,19 @@ Entries kept(const Entries& entries, Keep&& keep) {
 // `rest_`.
 Resources Resources::unreserved() const {
   Resources part = *this;
-  part.rest_ = kept(rest_, [](const Resource& resource) { return !resource.reserved(); });
+  part.rest_ = filtered(rest_, [](const Resource& resource) { return !resource.reserved(); });
   return part;
 }
 
 Resources Resources::reserved() const {
   Resources part;
-  part.rest_ = kept(rest_, [](const Resource& resource) { return resource.reserved(); });
+  part.rest_ = filtered(rest_, [](const Resource& resource) { return resource.reserved(); });
   return part;
 }
 
 Resources Resources::reserved_to(std::string_view role) const {
   Resources part;
-  part.rest_ = kept(rest_, [&](const Resource& resource) {
+  part.rest_ = filtered(rest_, [&](const Resource& resource) {
     return resource.reserved() && resource.role() == role;
   });
   return part;
@@ -62,44 +62,46 @@ Resources Resources::reserved_to(std::string_view role) const {
 
 Resources Resources::allocatable_to(std::string_view role) const {
   Resources part = *this;
-  part.rest_ = kept(rest_, [&](const Resource& resource) { return resource.allocatable_to(role); });
+  part.rest_ =
+      filtered(rest_, [&](const Resource& resource) { return resource.allocatable_to(role); });
   return part;
 }
 
 Resources Resources::revocable() const {
   Resources part;
-  part.rest_ = kept(rest_, [](const Resource& resource) { return resource.revocable; });
+  part.rest_ = filtered(rest_, [](const Resource& resource) { return resource.revocable; });
   return part;
 }
 
 Resources Resources::non_revocable() const {
   Resources part = *this;
-  part.rest_ = kept(rest_, [](const Resource& resource) { return !resource.revocable; });
+  part.rest_ = filtered(rest_, [](const Resource& resource) { return !resource.revocable; });
   return part;
 }
 
 Resources Resources::persistent_volumes() const {
   Resources part;
-  part.rest_ = kept(rest_, [](const Resource& resource) { return resource.persistent_volume(); });
+  part.rest_ =
+      filtered(rest_, [](const Resource& resource) { return resource.persistent_volume(); });
   return part;
 }
 
 Resources Resources::shared() const {
   Resources part;
-  part.rest_ = kept(rest_, [](const Resource& resource) { return resource.shared; });
+  part.rest_ = filtered(rest_, [](const Resource& resource) { return resource.shared; });
   return part;
 }
 
 Resources Resources::non_shared() const {
   Resources part = *this;
-  part.rest_ = kept(rest_, [](const Resource& resource) { return !resource.shared; });
+  part.rest_ = filtered(rest_, [](const Resource& resource) { return !resource.shared; });
   return part;
 }
 
 Resources Resources::non_scalars() const {
   Resources part;
   part.rest_ =
-      kept(rest_, [](const Resource& resource) { return resource.kind != ValueKind::Scalar; });
+      filtered(rest_, [](const Resource& resource) { return resource.kind != ValueKind::Scalar; });
   return part;
 }
 
@@ -172,7 +174,7 @@ Resources Resources::shrink_to(const Quantities& amounts) const {
     left -= kept.scalar;
     list.push_back(std::move(kept));
   }
-  result.hold(std::move(list));
+  result.set_rest(std::move(list));
   return result;
 }
 

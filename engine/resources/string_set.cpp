@@ -51,13 +51,13 @@ Result<StringSet> StringSet::validated(std::vector<Text> items) {
                   " is listed twice; expected each item once");
   }
   StringSet set;
-  set.hold(std::move(items));
+  set.assign(std::move(items));
   return set;
 }
 
 const std::vector<Text>& StringSet::items() const { return items_ ? *items_ : kNoItems; }
 
-void StringSet::hold(std::vector<Text> canonical) {
+void StringSet::assign(std::vector<Text> canonical) {
   items_ = canonical.empty() ? nullptr : make_ref(std::move(canonical));
 }
 
@@ -70,7 +70,7 @@ void StringSet::add(const StringSet& other) {
   std::vector<Text> sum;
   std::set_union(items().begin(), items().end(), other.items().begin(), other.items().end(),
                  std::back_inserter(sum));
-  hold(std::move(sum));
+  assign(std::move(sum));
 }
 
 void StringSet::subtract(const StringSet& other) {
@@ -78,7 +78,7 @@ void StringSet::subtract(const StringSet& other) {
   std::vector<Text> left;
   std::set_difference(items().begin(), items().end(), other.items().begin(), other.items().end(),
                       std::back_inserter(left));
-  hold(std::move(left));
+  assign(std::move(left));
 }
 
 bool StringSet::contains(const StringSet& other) const {

@@ -52,7 +52,7 @@ class StringSet {
   }
 
  private:
-  void hold(std::vector<Text> canonical);
+  void assign(std::vector<Text> canonical);
 
   // The items, sorted and without duplicates. Null if the set is empty.
   Ref<std::vector<Text>> items_;

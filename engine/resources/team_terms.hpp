@@ -1,5 +1,5 @@
-// TeamTerms defines which frameworks and reservations belong to a team, and how many resources the
-// team may have.
+// TeamSettings defines which frameworks and reservations belong to a team, and how many resources
+// the team may have.
 //
 // A framework belongs to a team if it has one of the team's principals, or if it runs one of the
 // team's namespaces. A framework can belong to several teams, and then the limits of all these
@@ -18,7 +18,7 @@ namespace meseta {
 // A reservation holds the volume of a service if the reservation's first label has this key.
 inline constexpr const char* kServiceVolumeLabel = "meseta.volume";
 
-struct TeamTerms {
+struct TeamSettings {
   Text name;
   std::vector<Text> principals;
   std::vector<Text> namespaces;
@@ -32,7 +32,7 @@ struct TeamTerms {
            std::ranges::count(namespaces, space, &Text::view) > 0;
   }
 
-  friend bool operator==(const TeamTerms&, const TeamTerms&) = default;
+  friend bool operator==(const TeamSettings&, const TeamSettings&) = default;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

@@ -4,15 +4,15 @@ namespace meseta {
 
 namespace {
 
-bool has_place_of(const Resources& all, const Resource& volume) {
+bool has_storage_of(const Resources& all, const Resource& volume) {
   bool found = false;
-  all.for_each([&](const Resource& entry) { found = found || same_place(entry, volume); });
+  all.for_each([&](const Resource& entry) { found = found || same_storage(entry, volume); });
   return found;
 }
 
 }  // namespace
 
-bool same_place(const Resource& a, const Resource& b) {
+bool same_storage(const Resource& a, const Resource& b) {
   if (!a.persistent_volume() || !b.persistent_volume()) return false;
   if (a.disk->persistence_id == b.disk->persistence_id && a.role() == b.role()) return true;
   return a.disk->source == DiskSource::Mount && b.disk->source == DiskSource::Mount &&
@@ -23,14 +23,14 @@ bool share_a_volume(const Resources& a, const Resources& b) {
   if (a.simple() || b.simple()) return false;
   bool found = false;
   a.for_each([&](const Resource& entry) {
-    found = found || (entry.persistent_volume() && has_place_of(b, entry));
+    found = found || (entry.persistent_volume() && has_storage_of(b, entry));
   });
   return found;
 }
 
-Resources volumes_apart(const Resources& all, const Resources& others) {
+Resources volumes_not_in(const Resources& all, const Resources& others) {
   return all.filter([&](const Resource& entry) {
-    return entry.persistent_volume() && !has_place_of(others, entry);
+    return entry.persistent_volume() && !has_storage_of(others, entry);
   });
 }
 

@@ -15,7 +15,7 @@ std::vector<Text> selected_roles(std::vector<Text> roles, const FrameworkInfo& i
   return roles;
 }
 
-bool launches(const Accept& accept) {
+bool launches_tasks(const Accept& accept) {
   bool found = false;
   for_each_task(accept.operations, [&](const Ref<TaskInfo>&) { found = true; });
   return found;
@@ -27,7 +27,7 @@ bool Calls::subscribed() const { return driver_.subscribed(); }
 
 void Calls::accept(Accept accept) {
   if (subscribed()) {
-    if (launches(accept)) driver_.expect_tasks(now_, out_);
+    if (launches_tasks(accept)) driver_.expect_tasks(now_, out_);
     return out_.send(driver_.link_.session(), std::move(accept));
   }
   for_each_task(accept.operations, [&](const Ref<TaskInfo>& task) {
@@ -98,7 +98,7 @@ void Calls::request(RoleDemand demand) {
 
 void Calls::kill(Text task, AgentId agent) {
   if (driver_.ended()) return;
-  driver_.kills_[task] = agent;
+  driver_.pending_kills_[task] = agent;
   if (subscribed()) out_.send(driver_.link_.session(), Kill{std::move(task), agent});
 }
 

@@ -43,14 +43,14 @@ void Driver::prefetch(const Event& event, int step) const {
 }
 
 void Driver::on_message(const Event& event, Time now, Outbox& out) {
-  if (standing_ == Standing::Storing) return held_.push_back(event);
+  if (state_ == SubscriptionState::Storing) return deferred_messages_.push_back(event);
   switch (event.kind()) {
     case kind_of<Subscribed>:
       return on_subscribed(event.as<Subscribed>(), now, out);
     case kind_of<FrameworkError>:
       return on_framework_error(event.as<FrameworkError>(), now, out);
     default:
-      if (standing_ != Standing::Subscribed) return;
+      if (state_ != SubscriptionState::Subscribed) return;
   }
   switch (event.kind()) {
     case kind_of<Offers>:

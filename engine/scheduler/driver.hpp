@@ -51,13 +51,13 @@ class Driver : public Component {
   // The following functions give read-only access to the driver's state.
   // Returns the framework's id, which is invalid before the first subscription.
   [[nodiscard]] FrameworkId id() const { return id_; }
-  [[nodiscard]] bool subscribed() const { return standing_ == Standing::Subscribed; }
+  [[nodiscard]] bool subscribed() const { return state_ == SubscriptionState::Subscribed; }
   // Returns true while a reconciliation is waiting for the master's answer about some of the
   // policy's tasks.
   [[nodiscard]] bool reconciling() const { return reconciliation_.active(); }
   // Returns true if the master has refused the framework permanently, or the framework was torn
   // down.
-  [[nodiscard]] bool ended() const { return standing_ == Standing::Ended; }
+  [[nodiscard]] bool ended() const { return state_ == SubscriptionState::Ended; }
   [[deprecated("use ended")]] bool over() const { return ended(); }
 
   // The kinds of alarms that the driver sets. An alarm of the kind Policy calls
@@ -67,7 +67,7 @@ class Driver : public Component {
  private:
   friend class Calls;
 
-  enum class Standing : std::uint8_t {
+  enum class SubscriptionState : std::uint8_t {
     Unsubscribed,
     Storing,  // The master has answered, but the framework's id is not durable yet.
     Subscribed,
@@ -94,7 +94,7 @@ class Driver : public Component {
 
   // These functions are defined in reconciling.cpp.
   void begin_reconciliation(Time now, Outbox& out);
-  void ask_again(Time now, Outbox& out);
+  void retry_reconciliation(Time now, Outbox& out);
   void wait_for_answers(Time now, Outbox& out);
   void finish_reconciliation(Outbox& out);
   void expect_tasks(Time now, Outbox& out);
@@ -122,29 +122,29 @@ class Driver : public Component {
   SchedulerPolicy& policy_;
   LeaderLink link_;
   Reconciliation reconciliation_;
-  Standing standing_ = Standing::Unsubscribed;
+  SubscriptionState state_ = SubscriptionState::Unsubscribed;
 
   FrameworkId id_;
-  bool durable_ = false;  // True if id_ is durable in the store.
+  bool id_durable_ = false;  // True if id_ is durable in the store.
   // The ticket of the write of id_ that is in progress, or 0 if there is none.
-  std::uint64_t storing_ = 0;
-  std::uint64_t tickets_ = 0;  // The most recently assigned ticket for a write to the store.
-  // The messages from the master that arrived while standing_ was Storing.
-  std::vector<Event> held_;
+  std::uint64_t pending_ticket_ = 0;
+  std::uint64_t last_ticket_ = 0;  // The most recently assigned ticket for a write to the store.
+  // The messages from the master that arrived while state_ was Storing.
+  std::vector<Event> deferred_messages_;
 
   bool reconcile_armed_ = false;
-  Time reconciled_;  // The time at which the latest reconciliation began.
+  Time last_reconciliation_;  // The time at which the latest reconciliation began.
   // True if the framework may have tasks, so that periodic reconciliation is needed.
   bool has_tasks_ = false;
   // The time until which the driver keeps reconciling because lost tasks may reappear.
-  Time lost_until_;
+  Time reconcile_lost_until_;
   std::vector<Text> suppressed_;  // The roles that the policy wants suppressed, sorted.
   // The roles that the last Subscribe call listed as suppressed.
   std::vector<Text> sent_suppressed_;
   // The latest demand of each role. A demand without shapes is not kept.
   std::map<Text, RoleDemand> demands_;
   // The tasks that the policy has killed and that have not ended yet, with their agents.
-  std::map<Text, AgentId> kills_;
+  std::map<Text, AgentId> pending_kills_;
   // The TASK_DROPPED updates that the policy must still get, for tasks that it launched while not
   // subscribed.
   std::vector<StatusUpdate> dropped_;

@@ -11,16 +11,16 @@ namespace meseta {
 
 void Driver::begin_reconciliation(Time now, Outbox& out) {
   // A framework that has just received its id cannot have tasks that the policy does not know.
-  const bool is_new = tickets_ > 0 && reconciled_ == Time{};
-  reconciled_ = now;
+  const bool is_new = last_ticket_ > 0 && last_reconciliation_ == Time{};
+  last_reconciliation_ = now;
   reconciliation_.begin(policy_.claims());
-  has_tasks_ = reconciliation_.active() || now < lost_until_;
+  has_tasks_ = reconciliation_.active() || now < reconcile_lost_until_;
   if (has_tasks_ || !is_new) out.send(link_.session(), Reconcile{});
   if (!reconciliation_.active()) return finish_reconciliation(out);
   wait_for_answers(now, out);
 }
 
-void Driver::ask_again(Time now, Outbox& out) {
+void Driver::retry_reconciliation(Time now, Outbox& out) {
   out.send(link_.session(), Reconcile{reconciliation_.open()});
   wait_for_answers(now, out);
 }
@@ -44,20 +44,20 @@ void Driver::finish_reconciliation(Outbox& out) {
 void Driver::expect_tasks(Time now, Outbox& out) {
   if (has_tasks_) return;
   has_tasks_ = true;
-  reconciled_ = now;
+  last_reconciliation_ = now;
   finish_reconciliation(out);
 }
 
 // Keeps the periodic reconciliation running after a task was reported lost. That is the only way in
 // which a framework that is not partition-aware learns that the task has reappeared.
 void Driver::on_lost_task(Time now, Outbox& out) {
-  lost_until_ = now + options_.lost_tasks_sought;
-  if (lost_until_ > now) expect_tasks(now, out);
+  reconcile_lost_until_ = now + options_.lost_tasks_sought;
+  if (reconcile_lost_until_ > now) expect_tasks(now, out);
 }
 
 Time Driver::next_reconciliation() const {
   const Duration interval = options_.reconciliation_interval;
-  return interval > Duration{} ? reconciled_ + interval : kTimeMax;
+  return interval > Duration{} ? last_reconciliation_ + interval : kTimeMax;
 }
 
 void Driver::arm_reconciliation(Time at, Outbox& out) {

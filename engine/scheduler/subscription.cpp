@@ -26,7 +26,7 @@ void Driver::on_boot(const Boot& boot, Time now, Outbox& out) {
   for (const Record& record : boot.records) {
     if (const auto* identity = std::get_if<FrameworkIdentity>(&record)) id_ = identity->framework;
   }
-  durable_ = id_.valid();
+  id_durable_ = id_.valid();
   Calls calls(*this, now, out);
   policy_.started(now, calls);
 }
@@ -39,7 +39,7 @@ void Driver::on_alarm(const Alarm& alarm, Time now, Outbox& out) {
     case AlarmKind::Reconcile:
       reconcile_armed_ = false;
       if (now >= next_reconciliation()) return begin_reconciliation(now, out);
-      return ask_again(now, out);
+      return retry_reconciliation(now, out);
     case AlarmKind::Policy: {
       Calls calls(*this, now, out);
       return policy_.woken(now, calls);
@@ -73,44 +73,45 @@ void Driver::subscribe(Outbox& out) {
 }
 
 void Driver::on_subscribed(const Subscribed& message, Time now, Outbox& out) {
-  if (standing_ != Standing::Unsubscribed) return;  // Ignore the answer to a duplicate Subscribe.
+  if (state_ != SubscriptionState::Unsubscribed)
+    return;  // Ignore the answer to a duplicate Subscribe.
   // Ignore an answer that is meant for another framework id.
   if (id_.valid() && message.framework != id_) return;
   link_.answered(out);
   id_ = message.framework;
-  if (durable_) return finish_subscription(now, out);
+  if (id_durable_) return finish_subscription(now, out);
 
-  standing_ = Standing::Storing;
+  state_ = SubscriptionState::Storing;
   // A write of the id that began during an earlier session is still in progress.
-  if (storing_ != 0) return;
-  storing_ = ++tickets_;
-  out.persist(storing_, FrameworkIdentity{id_});
+  if (pending_ticket_ != 0) return;
+  pending_ticket_ = ++last_ticket_;
+  out.persist(pending_ticket_, FrameworkIdentity{id_});
 }
 
 void Driver::on_stored(const Stored& report, Time now, Outbox& out) {
-  if (report.ticket != storing_) return;
-  storing_ = 0;
-  durable_ = true;
-  if (standing_ == Standing::Storing) finish_subscription(now, out);
+  if (report.ticket != pending_ticket_) return;
+  pending_ticket_ = 0;
+  id_durable_ = true;
+  if (state_ == SubscriptionState::Storing) finish_subscription(now, out);
 }
 
 void Driver::on_store_failed(const StoreFailed& report, Time now, Outbox& out) {
-  if (report.ticket != storing_) return;
+  if (report.ticket != pending_ticket_) return;
   PROBE("framework: the disk fails");
-  storing_ = 0;
-  if (standing_ != Standing::Storing) return;
+  pending_ticket_ = 0;
+  if (state_ != SubscriptionState::Storing) return;
   // Reconnect to the master. The next subscription retries the write.
   disconnect(now, out);
   link_.restart(now, out);
 }
 
 void Driver::finish_subscription(Time now, Outbox& out) {
-  standing_ = Standing::Subscribed;
+  state_ = SubscriptionState::Subscribed;
   resend_requests(out);
   begin_reconciliation(now, out);
   Calls calls(*this, now, out);
   policy_.subscribed(id_, now, calls);
-  for (const Event& event : std::exchange(held_, {})) {
+  for (const Event& event : std::exchange(deferred_messages_, {})) {
     // Check the session each time, because an earlier queued message may have ended it.
     if (link_.is(event.session)) on_message(event, now, out);
   }
@@ -127,15 +128,15 @@ void Driver::resend_requests(Outbox& out) {
   std::set_difference(suppressed_.begin(), suppressed_.end(), sent_suppressed_.begin(),
                       sent_suppressed_.end(), std::back_inserter(roles));
   if (!roles.empty()) out.send(link_.session(), Suppress{std::move(roles)});
-  for (const auto& [task, agent] : kills_) out.send(link_.session(), Kill{task, agent});
+  for (const auto& [task, agent] : pending_kills_) out.send(link_.session(), Kill{task, agent});
 }
 
 void Driver::disconnect(Time now, Outbox& out) {
-  const bool told = standing_ == Standing::Subscribed;
-  standing_ = Standing::Unsubscribed;
-  held_.clear();
+  const bool was_subscribed = state_ == SubscriptionState::Subscribed;
+  state_ = SubscriptionState::Unsubscribed;
+  deferred_messages_.clear();
   stop_reconciliation(out);
-  if (!told) return;
+  if (!was_subscribed) return;
   Calls calls(*this, now, out);
   policy_.disconnected(now, calls);
 }
@@ -147,8 +148,8 @@ void Driver::on_framework_error(const FrameworkError& message, Time now, Outbox&
 }
 
 void Driver::end(Outbox& out) {
-  standing_ = Standing::Ended;
-  held_.clear();
+  state_ = SubscriptionState::Ended;
+  deferred_messages_.clear();
   stop_reconciliation(out);
   link_.suspend(out);
 }

@@ -59,7 +59,7 @@ void Driver::on_update(const UpdateForward& message, Time now, Outbox& out) {
   deliver(status, now, out);
   // Check the subscription again, because the policy may have torn the framework down in its
   // callback.
-  if (!status.uuid.valid() || standing_ != Standing::Subscribed) return;
+  if (!status.uuid.valid() || state_ != SubscriptionState::Subscribed) return;
   out.send(link_.session(), Ack{.agent = status.agent, .task = status.task, .uuid = status.uuid});
 }
 
@@ -69,12 +69,12 @@ void Driver::on_operation_update(const OperationUpdateForward& message, Time now
   policy_.operation_update(status, now, calls);
   // Check the subscription again, because the policy may have torn the framework down in its
   // callback.
-  if (!status.uuid.valid() || standing_ != Standing::Subscribed) return;
+  if (!status.uuid.valid() || state_ != SubscriptionState::Subscribed) return;
   out.send(link_.session(), OperationAck{status.agent, status.operation, status.uuid});
 }
 
 void Driver::deliver(const StatusUpdate& status, Time now, Outbox& out) {
-  if (!kills_.empty() && is_terminal(status.state)) kills_.erase(status.task);
+  if (!pending_kills_.empty() && is_terminal(status.state)) pending_kills_.erase(status.task);
   Calls calls(*this, now, out);
   policy_.update(status, now, calls);
 }

@@ -169,7 +169,7 @@ Resources with_paths_of_offer(const Resources& wanted, const Resources& offered)
   const std::vector<Resource> volumes = offered.persistent_volumes().list();
   for (Resource entry : wanted.list()) {
     for (const Resource& volume : volumes) {
-      if (!same_place(entry, volume)) continue;
+      if (!same_storage(entry, volume)) continue;
       Disk disk = *entry.disk;
       disk.container_path = volume.disk->container_path;
       entry.disk = make_ref(std::move(disk));

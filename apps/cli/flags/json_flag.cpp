@@ -74,11 +74,11 @@ Result<void> check_json(const JsonOfFlag& json) {
   if (!error) return {};
   // The text can be a secret, so no message quotes it.
   std::string what = error->what;
-  if (error->kind == JsonFault::Kind::Word) what = "invalid value";
+  if (error->kind == JsonFault::Kind::InvalidValue) what = "invalid value";
   if (error->kind == JsonFault::Kind::RepeatedField)
     what = "a field is listed twice; expected it once";
   if (!is_json(json.text)) what = "invalid JSON; expected '{'";
-  return refuse(json.describe(error->place() + what));
+  return refuse(json.describe(error->prefix() + what));
 }
 
 }  // namespace meseta::cli

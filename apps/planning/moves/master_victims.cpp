@@ -52,7 +52,7 @@ void MasterVictims::add_candidate(std::uint32_t task, const Quantities& lacking)
   const ClusterState::Shape& shape = state_.shapes[cluster_.held_shape_of(task)];
   const Quantities held = shape.needs.resources.scalars();
   master::VictimProblem::Candidate made{.level = {.priority = shape.priority},
-                                        .lost = kNowhere - task,
+                                        .lost_work = kNowhere - task,
                                         .effect = problem_.next_effect()};
   lacking.for_each(
       [&](const ResourceName& name, Quantity) { problem_.gives.push_back(held.get(name).milli); });

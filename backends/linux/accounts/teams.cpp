@@ -58,11 +58,11 @@ Result<void> read_limit(Json object, Account& to) {
   return {};
 }
 
-std::vector<TeamTerms> team_terms(const Accounts& accounts) {
-  std::vector<TeamTerms> teams;
+std::vector<TeamSettings> team_terms(const Accounts& accounts) {
+  std::vector<TeamSettings> teams;
   for (const auto& [principal, account] : accounts.all) {
     if (account->rights.role != Role::Team) continue;
-    TeamTerms& team = teams.emplace_back(TeamTerms{.name = Text(principal)});
+    TeamSettings& team = teams.emplace_back(TeamSettings{.name = Text(principal)});
     for (const std::string& owner : owners_of(*account)) team.principals.emplace_back(owner);
     for (const std::string& space : account->rights.namespaces) team.namespaces.emplace_back(space);
     team.limits = amounts_of(account->limit);

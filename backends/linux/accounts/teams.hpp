@@ -23,7 +23,7 @@ namespace meseta::accounts {
 [[nodiscard]] Result<void> read_limit(Json object, Account& to);
 
 // Returns all teams in the form that the engine uses, including teams without a limit.
-[[nodiscard]] std::vector<TeamTerms> team_terms(const Accounts& accounts);
+[[nodiscard]] std::vector<TeamSettings> team_terms(const Accounts& accounts);
 
 // Returns an authorization policy that restricts the principals in `teams` to their rights. If
 // `also` is not null, a request is permitted only if that policy permits it too.

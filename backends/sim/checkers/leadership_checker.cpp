@@ -121,7 +121,7 @@ void LeadershipChecker::check_service(const Master* leader, Place place) {
   }
   // Each earlier election may have doubled the time for which a leader waits for agents.
   const std::uint32_t terms =
-      std::min(Handover::kTermsMax, 1U << std::min(first_epoch_.value, 31U));
+      std::min(Handover::kWaitTimeoutsMax, 1U << std::min(first_epoch_.value, 31U));
   const Duration bound = kSimulatedSessionTimeout * (terms + 3) +
                          AgentOptions{}.registration_backoff_max * 2 +
                          world_.scenario().network.break_detected_within;

@@ -58,7 +58,7 @@ DirectSimulation::DirectSimulation(const Parts& parts, const Choices& choices)
       frameworks_(cast_.count(Boot::Role::Scheduler)),
       master_out_(loop_.dispatcher().bodies()),
       framework_out_(loop_.dispatcher().bodies()) {
-  loop_.leave_alarms_to(*this);
+  loop_.set_alarm_delegate(*this);
   loop_.dispatcher().bodies().skip_digests();
 }
 
@@ -237,12 +237,12 @@ void DirectSimulation::call(NodeId node, const Event& event) {
 
 void DirectSimulation::conclude(NodeId node, const Event& event, Time now, Outbox& out) {
   Dispatcher& dispatcher = loop_.dispatcher();
-  const std::uint64_t number = dispatcher.count(node, now, content_of(event));
+  const std::uint64_t number = dispatcher.count_event(node, now, content_of(event));
   if (Observer* const observer = dispatcher.observer()) {
     observer->handled({number, now, node, kept(event)}, out.wants());
   }
   if (out.wants().empty()) return;
-  loop_.carry_out(node, out.wants());
+  loop_.execute(node, out.wants());
   out.clear();
 }
 

@@ -36,7 +36,7 @@
 
 namespace meseta {
 
-class DirectSimulation final : public Transport, private AlarmTaker {
+class DirectSimulation final : public Transport, private AlarmDelegate {
  public:
   // The parts of the world that the simulation uses. All of them must outlive it.
   struct Parts {

@@ -195,7 +195,7 @@ void DirectSimulation::report_end(DirectTaskId id, TaskState state) {
   agents_.remove(id);
   master::arm_alarms(m, {Event{}, now, master_out_});
   if (!master_out_.wants().empty()) {
-    loop_.carry_out(master_, master_out_.wants());
+    loop_.execute(master_, master_out_.wants());
     master_out_.clear();
   }
   update_framework(framework);

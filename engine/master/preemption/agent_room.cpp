@@ -28,7 +28,7 @@ AgentRoom::AgentRoom(State& m, const WaitingShape& waiting, Claim& claim, Time& 
       claim_(claim),
       wake_(wake),
       now_(now),
-      rooms_(*m.allocator),
+      allocator_(*m.allocator),
       named_ports_(waiting.shape().resources.ports()) {}
 
 // Returns true if the offer, which was made to `role`, may be rescinded for the waiting shape. An
@@ -36,18 +36,18 @@ AgentRoom::AgentRoom(State& m, const WaitingShape& waiting, Claim& claim, Time& 
 bool AgentRoom::may_rescind(const OfferRecord& offer, const Text& role) {
   const FrameworkId holder = m_.frameworks[offer.framework].id;
   if (const Time end =
-          offer.made + wait_for(m_.options.externals, holder, m_.options.preemption.hold);
-      offer.copies > 0 && offer.held && now_ < end) {
+          offer.made + timeout_for(m_.options.externals, holder, m_.options.preemption.hold);
+      offer.copies > 0 && offer.from_preemption && now_ < end) {
     wake_ = std::min(wake_, end);
     return false;
   }
-  const Claim::OnRole& terms = claim_.on(role);
-  for (const Claim::Guarantee& guarantee : terms.guarantees) {
+  const Claim::RoleClaim& role_claim = claim_.on(role);
+  for (const Claim::Guarantee& guarantee : role_claim.guarantees) {
     if ((guarantee.used - guarantee.amounts).min(guarantee.amounts).empty() &&
         !(guarantee.amounts - guarantee.used).min(offer.resources.ordinary()).empty())
       return false;
   }
-  if ((offer.copies == 0 && !offer.kept) || terms.borrows) return true;
+  if ((offer.copies == 0 && !offer.for_replacement) || role_claim.borrows) return true;
   const auto own = offer.priority == kNoPriority ? std::nullopt : std::optional(offer.priority);
   const RolePriorities priorities = m_.allocator->quotas().priorities(role);
   return priorities.effective(own, m_.frameworks[offer.framework].info->priority) <
@@ -66,7 +66,7 @@ std::uint32_t AgentRoom::tasks_of(Slot framework, const ExecutorInfo& executor) 
 
 const Resources* AgentRoom::free_on(Slot agent) {
   const AgentRecord& record = m_.agents[agent];
-  return record.state == AgentState::Registered ? rooms_.free(waiting_, record.id) : nullptr;
+  return record.state == AgentState::Registered ? allocator_.free(waiting_, record.id) : nullptr;
 }
 
 bool AgentRoom::measure(Slot agent) {
@@ -74,20 +74,20 @@ bool AgentRoom::measure(Slot agent) {
   const AgentRecord& record = m_.agents[agent];
   const Resources* const free = free_on(agent);
   if (free == nullptr) return false;
-  if (const std::optional<Time> until = rooms_.refused_until(waiting_, record.id)) {
+  if (const std::optional<Time> until = allocator_.refused_until(waiting_, record.id)) {
     wake_ = std::min(wake_, *until + Duration{1});
     return false;
   }
-  room_ = *free;
+  available_ = *free;
   if (m_.preemption->occupants.leaving_by_agent().contains(agent)) {
     for (const Occupant& occupant : m_.preemption->occupants.on(agent)) {
       if (occupant.standing == Occupant::Standing::Leaving)
-        room_ += *record_of(m_, occupant.task).info->resources;
+        available_ += *record_of(m_, occupant.task).info->resources;
     }
     for_each<&ExecutorRecord::of_agent>(m_.executors, record.executors, [&](Slot slot) {
       const ExecutorRecord& executor = m_.executors[slot];
       if (!executor.info->custom && tasks_of(executor.framework, *executor.info) == 0)
-        room_ += executor.info->resources;
+        available_ += executor.info->resources;
     });
   }
   if (!claim_.shortages().empty()) rescinded_ = {};
@@ -97,22 +97,22 @@ bool AgentRoom::measure(Slot agent) {
     const Text& role = m_.frameworks[offer.framework].roles[offer.role];
     if (!may_rescind(offer, role)) return;
     offers_.push_back(number);
-    room_ += offer.resources;
+    available_ += offer.resources;
     if (!claim_.shortages().empty()) rescinded_.add(role, offer.resources.ordinary());
   });
-  for (const Hold& hold : rooms_.holds(record.id)) {
+  for (const Hold& hold : allocator_.holds(record.id)) {
     const Resources awaited = hold.wanted - hold.collected;
-    if (!hold.shape || !room_.contains(awaited)) return false;
-    room_ -= awaited;
+    if (!hold.shape || !available_.contains(awaited)) return false;
+    available_ -= awaited;
   }
-  room_ = rooms_.usable(waiting_, room_);
+  available_ = allocator_.usable(waiting_, available_);
   list_needs();
   return true;
 }
 
 void AgentRoom::list_port_needs() {
   if (waiting_.shape().ports == 0 && named_ports_.empty()) return;
-  const Ranges free = room_.ports();
+  const Ranges free = available_.ports();
   Ranges taken = named_ports_;
   taken.subtract(free);
   const std::int64_t named = count_ports(taken);
@@ -123,21 +123,21 @@ void AgentRoom::list_port_needs() {
 
 void AgentRoom::list_needs() {
   needs_.clear();
-  lacking_ = missing_ = waiting_.shape().resources.scalars() - room_.scalars();
+  lacking_ = missing_ = waiting_.shape().resources.scalars() - available_.scalars();
   missing_.for_each([&](const ResourceName& name, Quantity amount) {
     needs_.push_back({Need::Kind::Scalar, name, amount.milli});
   });
   list_port_needs();
   for (const Claim::Shortage& shortage : claim_.shortages()) {
     const Quantities reserved =
-        common_reserved(room_) - common_reserved(waiting_.shape().resources);
+        common_reserved(available_) - common_reserved(waiting_.shape().resources);
     const Quantities left = shortage.amounts - rescinded_.of(shortage.role) - reserved;
     left.for_each([&](const ResourceName& name, Quantity amount) {
       needs_.push_back({Need::Kind::Shortage, name, amount.milli, &shortage});
     });
     if (shortage.role.empty()) lacking_ = lacking_.max(left);
   }
-  calls_loan_ = !lacking_.min(claim_.lent()).empty();
+  reclaims_loan_ = !lacking_.min(claim_.lent()).empty();
 }
 
 std::int64_t AgentRoom::ports_for(const Need& need, const Resources& freed) const {
@@ -149,9 +149,9 @@ std::int64_t AgentRoom::ports_for(const Need& need, const Resources& freed) cons
   return all - count_ports(ports);
 }
 
-void AgentRoom::add_gives(const Text& role, const Resources& freed,
-                          std::vector<std::int64_t>& gives) const {
-  const Resources usable = rooms_.usable(waiting_, freed);
+void AgentRoom::add_contributions(const Text& role, const Resources& freed,
+                                  std::vector<std::int64_t>& gives) const {
+  const Resources usable = allocator_.usable(waiting_, freed);
   for (const Need& need : needs_) {
     std::int64_t given = 0;
     if (need.kind == Need::Kind::Scalar) {
@@ -166,7 +166,7 @@ void AgentRoom::add_gives(const Text& role, const Resources& freed,
   }
 }
 
-void AgentRoom::add_gives(const Occupant& plain, std::vector<std::int64_t>& gives) const {
+void AgentRoom::add_contributions(const Occupant& plain, std::vector<std::int64_t>& gives) const {
   for (const Need& need : needs_) {
     std::int64_t given = 0;
     if (need.kind == Need::Kind::Ports || need.kind == Need::Kind::NamedPorts) {
@@ -183,7 +183,7 @@ void AgentRoom::add_gives(const Occupant& plain, std::vector<std::int64_t>& give
 std::optional<Resources> AgentRoom::copy_with(const Resources& freed,
                                               const RoleSums& by_role) const {
   std::optional<Resources> copy =
-      copy_of(waiting_.shape(), room_ + rooms_.usable(waiting_, freed), rooms_.turn());
+      copy_of(waiting_.shape(), available_ + allocator_.usable(waiting_, freed), allocator_.turn());
   if (!copy) return std::nullopt;
   for (const auto& [role, amounts] : claim_.shortages()) {
     const Quantities replaced = waiting_.shape().resources.ordinary() - copy->ordinary();

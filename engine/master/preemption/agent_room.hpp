@@ -43,15 +43,16 @@ class AgentRoom {
   [[nodiscard]] const Quantities& missing() const { return missing_; }
   // Returns missing(), raised to the shortfall in the headroom for guarantees where that is larger.
   [[nodiscard]] const Quantities& lacking() const { return lacking_; }
-  [[nodiscard]] bool calls_loan() const { return calls_loan_; }
+  [[nodiscard]] bool reclaims_loan() const { return reclaims_loan_; }
   // Returns the number of the executor's tasks that are not being killed. A built-in executor ends
   // with its last task.
   [[nodiscard]] std::uint32_t tasks_of(Slot framework, const ExecutorInfo& executor) const;
 
   // Appends to `gives`, for each need, how much of it would be covered by freeing `freed`. The
   // second overload does this for a plain task (see Occupant::plain).
-  void add_gives(const Text& role, const Resources& freed, std::vector<std::int64_t>& gives) const;
-  void add_gives(const Occupant& plain, std::vector<std::int64_t>& gives) const;
+  void add_contributions(const Text& role, const Resources& freed,
+                         std::vector<std::int64_t>& gives) const;
+  void add_contributions(const Occupant& plain, std::vector<std::int64_t>& gives) const;
   // Returns the resources of one copy, taken from the room plus `freed`, or nullopt if they are not
   // enough. `by_role` is the unreserved, non-revocable part of `freed` per role. It is read only if
   // the claim has shortages.
@@ -69,19 +70,19 @@ class AgentRoom {
   Claim& claim_;
   Time& wake_;
   Time now_;
-  Allocator::Rooms rooms_;
+  Allocator::PreemptionAccess allocator_;
   Ranges named_ports_;
 
   Slot agent_ = kNoSlot;
-  Resources room_;
-  // The offers whose resources are counted in room_, and which would have to be rescinded.
+  Resources available_;
+  // The offers whose resources are counted in available_, and which would have to be rescinded.
   std::vector<OfferTable::Number> offers_;
   // The unreserved, non-revocable resources of offers_, per role. It is filled only if the claim
   // has shortages.
   RoleSums rescinded_;
   Quantities missing_;
   Quantities lacking_;
-  bool calls_loan_ = false;
+  bool reclaims_loan_ = false;
   std::vector<Need> needs_;
 };
 

@@ -9,7 +9,7 @@ namespace meseta::master {
 
 AgentVictims::AgentVictims(State& m, const WaitingShape& waiting, Claim& claim,
                            const AgentRoom& room, Time now)
-    : m_(m), waiting_(waiting), claim_(claim), room_(room), now_(now), rooms_(*m.allocator) {
+    : m_(m), waiting_(waiting), claim_(claim), room_(room), now_(now), allocator_(*m.allocator) {
   for (std::size_t i = 0; i < kKnownNames; ++i) {
     const std::int64_t all = m.allocator->capacity().get(static_cast<KnownName>(i)).milli;
     if (all > 0) weights_[i] = (std::int64_t{1} << 60) / all;
@@ -80,9 +80,9 @@ void AgentVictims::take_allowance(const Allowance& allowance, std::int64_t all,
 // Adds the allowances that keep the victim's roles from falling below their guarantees. There is
 // one exception. A role that has borrowed the lacking resource is not protected by being below its
 // guarantee for another resource, which it can get again at any time.
-void AgentVictims::take_guarantees(const Claim::OnRole& terms, const Quantities& ordinary,
+void AgentVictims::take_guarantees(const Claim::RoleClaim& role_claim, const Quantities& ordinary,
                                    const Quantities& returned) {
-  for (const Claim::Guarantee& guarantee : terms.guarantees) {
+  for (const Claim::Guarantee& guarantee : role_claim.guarantees) {
     bool owes = false;
     guarantee.amounts.for_each([&](const ResourceName& name, Quantity amount) {
       owes = owes || (returned.get(name) > Quantity{} && guarantee.used.get(name) > amount &&
@@ -137,7 +137,7 @@ void AgentVictims::weigh_service(const Unit& unit, VictimLevel& level) {
   }
 }
 
-Int128 AgentVictims::lost_by(const Quantities& amounts, Time launched) const {
+Int128 AgentVictims::lost_work(const Quantities& amounts, Time launched) const {
   Int128 share = 0;
   for (std::size_t i = 0; i < kKnownNames; ++i) {
     share = std::max(share, Int128{amounts.get(static_cast<KnownName>(i)).milli} * weights_[i]);
@@ -148,7 +148,8 @@ Int128 AgentVictims::lost_by(const Quantities& amounts, Time launched) const {
 // Adds the task's built-in executor to the problem and returns its index. Returns kNoExecutor if
 // there is none. A custom executor is not added, because it can keep running without tasks and so
 // frees nothing.
-std::uint32_t AgentVictims::add_executor(const Occupant& member, const Claim::OnRole& terms) {
+std::uint32_t AgentVictims::add_executor(const Occupant& member,
+                                         const Claim::RoleClaim& role_claim) {
   const TaskRecord& task = record_of(m_, member.task);
   const Ref<ExecutorInfo>& executor = task.info->executor;
   if (!executor || executor->custom) return VictimProblem::kNoExecutor;
@@ -159,9 +160,9 @@ std::uint32_t AgentVictims::add_executor(const Occupant& member, const Claim::On
   if (known != executors_.end()) return index;
   executors_.push_back(&task);
   VictimProblem::Effect effect = problem_.next_effect();
-  room_.add_gives(member.role, executor->resources, problem_.gives);
-  take_guarantees(terms, executor->resources.ordinary(),
-                  room_.calls_loan() && terms.borrows ? room_.lacking() : Quantities{});
+  room_.add_contributions(member.role, executor->resources, problem_.gives);
+  take_guarantees(role_claim, executor->resources.ordinary(),
+                  room_.reclaims_loan() && role_claim.borrows ? room_.lacking() : Quantities{});
   effect.takes_end = static_cast<std::uint32_t>(problem_.takes.size());
   problem_.executors.push_back({room_.tasks_of(task.framework, *executor), effect});
   return index;
@@ -169,31 +170,31 @@ std::uint32_t AgentVictims::add_executor(const Occupant& member, const Claim::On
 
 // Adds to the problem what the candidate would free and which allowances it would use. Returns
 // false if preempting it would not help.
-bool AgentVictims::add_amounts(const Unit& unit, const Claim::OnRole& terms,
+bool AgentVictims::add_amounts(const Unit& unit, const Claim::RoleClaim& role_claim,
                                VictimProblem::Candidate& candidate) {
   const Occupant& first = *members_[unit.begin];
-  if (!first.plain) candidate.executor = add_executor(first, terms);
+  if (!first.plain) candidate.executor = add_executor(first, role_claim);
   candidate.effect = problem_.next_effect();
   Quantities ordinary = first.amounts;
   if (first.plain) {
-    room_.add_gives(first, problem_.gives);
+    room_.add_contributions(first, problem_.gives);
     const auto given = std::span(problem_.gives).subspan(candidate.effect.gives_begin);
     if (std::ranges::count(given, 0) == std::ssize(given) &&
         (problem_.test == nullptr || !helps_beyond_sums(first)))
       return false;
-    candidate.lost = lost_by(first.amounts, first.launched);
+    candidate.lost_work = lost_work(first.amounts, first.launched);
   } else {
     Resources freed;
     for (const Occupant* const member : members_of(unit)) {
       freed += resources_of(*member);
-      candidate.lost += lost_by(resources_of(*member).scalars(), member->launched);
+      candidate.lost_work += lost_work(resources_of(*member).scalars(), member->launched);
       take_away_limit(*member);
     }
-    room_.add_gives(first.role, freed, problem_.gives);
+    room_.add_contributions(first.role, freed, problem_.gives);
     ordinary = freed.ordinary();
   }
   if (m_.has_services) weigh_service(unit, candidate.level);
-  take_guarantees(terms, ordinary, unit.loan ? ordinary : Quantities{});
+  take_guarantees(role_claim, ordinary, unit.loan ? ordinary : Quantities{});
   candidate.effect.takes_end = static_cast<std::uint32_t>(problem_.takes.size());
   return true;
 }
@@ -205,13 +206,13 @@ Ref<Rank> AgentVictims::rank_of(const Unit& unit, Priority priority) {
   for (const Occupant* const member : members_of(unit)) {
     if (member->priority != priority) continue;
     const TaskRecord& task = record_of(m_, member->task);
-    const Rank rank = rooms_.rank_victim({.name = task.name,
-                                          .role = member->role,
-                                          .framework = m_.frameworks[task.framework].info->name,
-                                          .resources = *task.info->resources,
-                                          .priority = priority,
-                                          .run_time = now_ - member->launched},
-                                         m_.agents[room_.agent()].id);
+    const Rank rank = allocator_.rank_victim({.name = task.name,
+                                              .role = member->role,
+                                              .framework = m_.frameworks[task.framework].info->name,
+                                              .resources = *task.info->resources,
+                                              .priority = priority,
+                                              .run_time = now_ - member->launched},
+                                             m_.agents[room_.agent()].id);
     if (!highest || *highest < rank) highest = make_ref(rank);
   }
   return highest;
@@ -224,21 +225,21 @@ void AgentVictims::add_candidate(const Occupant& first, Priority most) {
   if (!list_members(first)) return;
   unit.end = static_cast<std::uint32_t>(members_.size());
   VictimProblem::Candidate candidate{.level = {first.priority, unit.end - unit.begin}};
-  const Claim::OnRole& terms = claim_.on(first.role);
+  const Claim::RoleClaim& role_claim = claim_.on(first.role);
   for (const Occupant* const member : members_of(unit)) {
     candidate.level.priority = std::max(candidate.level.priority, member->priority);
-    unit.loan = unit.loan || (room_.calls_loan() && terms.borrows &&
+    unit.loan = unit.loan || (room_.reclaims_loan() && role_claim.borrows &&
                               !member->amounts.min(claim_.lent()).empty());
   }
   const Priority priority = candidate.level.priority;
   if (priority > most || (priority >= waiting_.priority() && !unit.loan)) return;
-  if (!add_amounts(unit, terms, candidate)) return;
-  if (rooms_.ranks_victims()) candidate.level.rank = rank_of(unit, priority);
+  if (!add_amounts(unit, role_claim, candidate)) return;
+  if (allocator_.ranks_victims()) candidate.level.rank = rank_of(unit, priority);
   problem_.candidates.push_back(std::move(candidate));
   units_.push_back(unit);
 }
 
-void AgentVictims::pose(Priority most) {
+void AgentVictims::build_problem(Priority most) {
   units_.clear();
   members_.clear();
   scalars_.clear();
@@ -283,49 +284,50 @@ std::optional<Resources> AgentVictims::copy_after(std::span<const std::uint32_t>
   return room_.copy_with(freed, by_role);
 }
 
-std::pair<PreemptionObstacle, Text> AgentVictims::obstacle() const {
+std::pair<PreemptionWaitReason, Text> AgentVictims::wait_reason() const {
   std::vector<std::int64_t> left = problem_.needs;
   for (std::size_t i = 0; i < problem_.gives.size(); ++i)
     left[i % left.size()] -= problem_.gives[i];
-  std::pair<PreemptionObstacle, Text> closest{PreemptionObstacle::TooLittle, {}};
+  std::pair<PreemptionWaitReason, Text> closest{PreemptionWaitReason::TooLittle, {}};
   for (std::size_t i = 0; i < left.size(); ++i) {
     if (left[i] <= 0) continue;
     if (room_.needs()[i].shortage == nullptr) return closest;
     const Text& role = room_.needs()[i].shortage->role;
-    return {role.empty() ? PreemptionObstacle::Headroom : PreemptionObstacle::Limit, role};
+    return {role.empty() ? PreemptionWaitReason::Headroom : PreemptionWaitReason::Limit, role};
   }
   left = problem_.allowances;
   for (const auto& [index, amount] : problem_.takes) {
     if ((left[index] -= amount) >= 0) continue;
     const bool of_role = allowances_[index].framework == kNoSlot;
-    const auto found = of_role ? PreemptionObstacle::Guarantee : PreemptionObstacle::AwayLimit;
+    const auto found = of_role ? PreemptionWaitReason::Guarantee : PreemptionWaitReason::AwayLimit;
     if (found > closest.first) closest = {found, allowances_[index].name};
   }
   return closest;
 }
 
-std::optional<RoomPlan> AgentVictims::choose(const VictimCost* to_beat, std::uint32_t& steps) {
-  Priority most = room_.calls_loan() ? kPriorityMax : waiting_.priority() - 1;
+std::optional<PreemptionPlan> AgentVictims::choose(const VictimCost* to_beat,
+                                                   std::uint32_t& steps) {
+  Priority most = room_.reclaims_loan() ? kPriorityMax : waiting_.priority() - 1;
   if (to_beat != nullptr) most = std::min(most, to_beat->levels.front().priority);
   // First choose by amounts alone, which is usually enough. Only if the best choice does not yield
   // the right cards or disks, search again and test each set of victims.
   const std::uint32_t steps_max = steps;
   problem_.test = nullptr;
-  pose(most);
+  build_problem(most);
   auto victims = choice_.choose(problem_, to_beat, steps);
   std::optional<Resources> copy = victims ? copy_after(victims->candidates) : std::nullopt;
   if (victims && !copy) {
     steps = steps_max;
     problem_.test = this;
-    pose(most);
+    build_problem(most);
     victims = choice_.choose(problem_, to_beat, steps);
     if (victims) copy = copy_after(victims->candidates);
   }
   if (!victims || !copy) return std::nullopt;
-  RoomPlan plan{.agent = room_.agent(),
-                .copy = *std::move(copy),
-                .offers = room_.offers(),
-                .cost = std::move(victims->cost)};
+  PreemptionPlan plan{.agent = room_.agent(),
+                      .copy = *std::move(copy),
+                      .offers = room_.offers(),
+                      .cost = std::move(victims->cost)};
   for (const std::uint32_t chosen : victims->candidates) {
     for (const Occupant* const member : members_of(units_[chosen]))
       plan.victims.push_back({member->task, units_[chosen].loan});

@@ -19,7 +19,7 @@
 
 namespace meseta::master {
 
-struct RoomPlan {
+struct PreemptionPlan {
   struct Victim {
     Slot task = kNoSlot;
     bool loan = false;
@@ -40,10 +40,11 @@ class AgentVictims final : private VictimTest {
   // Returns the cheapest plan for the agent that the AgentRoom has last measured, or nullopt if
   // there is none that is cheaper than `to_beat`. `to_beat` must be null or the cost of at least
   // one victim. The search steps that are used are subtracted from `steps`.
-  [[nodiscard]] std::optional<RoomPlan> choose(const VictimCost* to_beat, std::uint32_t& steps);
+  [[nodiscard]] std::optional<PreemptionPlan> choose(const VictimCost* to_beat,
+                                                     std::uint32_t& steps);
   // Returns why the last call of choose(), with a null `to_beat`, found no plan. The text names the
   // role or group that is the obstacle, if any.
-  [[nodiscard]] std::pair<PreemptionObstacle, Text> obstacle() const;
+  [[nodiscard]] std::pair<PreemptionWaitReason, Text> wait_reason() const;
 
  private:
   struct Allowance {
@@ -66,18 +67,19 @@ class AgentVictims final : private VictimTest {
   [[nodiscard]] bool helps_beyond_sums(const Occupant& plain) const;
   [[nodiscard]] bool list_members(const Occupant& first);
   void take_allowance(const Allowance& allowance, std::int64_t all, std::int64_t amount);
-  void take_guarantees(const Claim::OnRole& terms, const Quantities& ordinary,
+  void take_guarantees(const Claim::RoleClaim& role_claim, const Quantities& ordinary,
                        const Quantities& returned);
   void take_away_limit(const Occupant& member);
   [[nodiscard]] std::uint32_t healthy_instances(Slot framework, const Text& service);
   void weigh_service(const Unit& unit, VictimLevel& level);
-  [[nodiscard]] Int128 lost_by(const Quantities& amounts, Time launched) const;
-  [[nodiscard]] std::uint32_t add_executor(const Occupant& member, const Claim::OnRole& terms);
-  [[nodiscard]] bool add_amounts(const Unit& unit, const Claim::OnRole& terms,
+  [[nodiscard]] Int128 lost_work(const Quantities& amounts, Time launched) const;
+  [[nodiscard]] std::uint32_t add_executor(const Occupant& member,
+                                           const Claim::RoleClaim& role_claim);
+  [[nodiscard]] bool add_amounts(const Unit& unit, const Claim::RoleClaim& role_claim,
                                  VictimProblem::Candidate& candidate);
   [[nodiscard]] Ref<Rank> rank_of(const Unit& unit, Priority priority);
   void add_candidate(const Occupant& first, Priority most);
-  void pose(Priority most);
+  void build_problem(Priority most);
   [[nodiscard]] std::optional<Resources> copy_after(std::span<const std::uint32_t> units) const;
   [[nodiscard]] bool passes(std::span<const std::uint32_t> units) const override {
     return copy_after(units).has_value();
@@ -88,7 +90,7 @@ class AgentVictims final : private VictimTest {
   Claim& claim_;
   const AgentRoom& room_;
   Time now_;
-  Allocator::Rooms rooms_;
+  Allocator::PreemptionAccess allocator_;
   // For each resource, a scaled inverse of the cluster's capacity, for computing dominant shares.
   std::array<std::int64_t, kKnownNames> weights_{};
   VictimChoice choice_;

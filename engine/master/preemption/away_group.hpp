@@ -45,7 +45,7 @@ class AwayGroup {
   }
   // Takes over the numbers from a preemption by an earlier master, unless a later preemption is
   // already known.
-  void remember(const PreemptionCause& cause) {
+  void inherit(const PreemptionCause& cause) {
     if (cause.at < latest_ || (cause.at == latest_ && cause.group_away < away_)) return;
     latest_ = cause.at;
     size_ = cause.group_size;

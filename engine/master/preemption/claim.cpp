@@ -41,24 +41,24 @@ Claim::Claim(const State& m, const WaitingShape& waiting, const RoleSums& offere
     if (!beyond.empty()) shortages_.push_back({role, beyond});
   });
   const Quantities lacking =
-      Allocator::Rooms(*m.allocator).lacking_headroom(waiting, leaving.of(Text()));
+      Allocator::PreemptionAccess(*m.allocator).lacking_headroom(waiting, leaving.of(Text()));
   if (!lacking.empty()) shortages_.push_back({Text(), lacking});
 }
 
-const Claim::OnRole& Claim::on(const Text& role) {
-  if (const OnRole* const known = roles_.find(role)) return *known;
-  OnRole& terms = roles_[role];
-  terms.borrows = loan_.is_owed_by(role);
+const Claim::RoleClaim& Claim::on(const Text& role) {
+  if (const RoleClaim* const known = roles_.find(role)) return *known;
+  RoleClaim& role_claim = roles_[role];
+  role_claim.borrows = loan_.is_owed_by(role);
   const Quotas& quotas = m_.allocator->quotas();
   quotas.for_each_over(role, [&](const Text& above, const Quota& quota) {
     if (quota.guarantee.empty() || lies_within(waiting_.role, above)) return;
     const Quantities used = quotas.consumed(above) - offered_.of(above) -
-                            Allocator::Rooms(*m_.allocator).holds().wanted.of(above) -
+                            Allocator::PreemptionAccess(*m_.allocator).holds().wanted.of(above) -
                             m_.preemption->occupants.leaving().of(above) -
                             m_.preemption->occupants.overdue().of(above);
-    terms.guarantees.push_back({above, quota.guarantee, used});
+    role_claim.guarantees.push_back({above, quota.guarantee, used});
   });
-  return terms;
+  return role_claim;
 }
 
 }  // namespace meseta::master

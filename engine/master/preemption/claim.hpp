@@ -44,7 +44,7 @@ class Claim {
     // The resources of the role's tasks that are not being killed, plus the role's reservations.
     Quantities used;
   };
-  struct OnRole {
+  struct RoleClaim {
     bool borrows = false;
     // The guarantees that protect the role's tasks from preemption.
     std::vector<Guarantee> guarantees;
@@ -58,7 +58,7 @@ class Claim {
   [[nodiscard]] const Quantities& lent() const { return loan_.lent; }
   // Returns whether `role` is a borrower, and which guarantees protect its tasks. The reference is
   // valid until the next call.
-  [[nodiscard]] const OnRole& on(const Text& role);
+  [[nodiscard]] const RoleClaim& on(const Text& role);
 
  private:
   const State& m_;
@@ -66,7 +66,7 @@ class Claim {
   const RoleSums& offered_;
   Loan loan_;
   std::vector<Shortage> shortages_;
-  Lookup<Text, OnRole> roles_;
+  Lookup<Text, RoleClaim> roles_;
 };
 
 }  // namespace meseta::master

@@ -13,11 +13,11 @@ namespace {
 
 constexpr Duration kUnconfirmedAwaySpan = days(1);
 
-void learn_victim(State& m, Slot agent, const PreemptedTask& victim, bool awaited, Time now) {
+void inherit_victim(State& m, Slot agent, const PreemptedTask& victim, bool awaited, Time now) {
   const Slot framework = m.frameworks.find(victim.framework);
   if (framework == kNoSlot) return;
   if (awaited && !victim.cause->group.empty()) {
-    m.preemption->frameworks[framework].groups[victim.cause->group].remember(*victim.cause);
+    m.preemption->frameworks[framework].groups[victim.cause->group].inherit(*victim.cause);
     m.preemption->unconfirmed_away_end = now + kUnconfirmedAwaySpan;
   }
   const Slot task = victim.ended ? kNoSlot : m.tasks.find(framework, victim.task);
@@ -33,9 +33,9 @@ std::multimap<Priority, AgentId> agents_by_priority(const State& m) {
   std::multimap<Priority, AgentId> order;
   for (const auto& [agent, all] : m.preemption->held_over) {
     Priority highest = kPriorityMin;
-    for (const HeldOver& room : all) {
+    for (const HeldOver& held : all) {
       for (const WaitingShape& waiting :
-           Allocator::Rooms(*m.allocator).shapes(room.framework, room.role))
+           Allocator::PreemptionAccess(*m.allocator).shapes(held.framework, held.role))
         highest = std::max(highest, waiting.priority());
     }
     order.emplace(-highest, agent);  // The negated key puts the highest priority first.
@@ -46,38 +46,41 @@ std::multimap<Priority, AgentId> agents_by_priority(const State& m) {
 // Updates how long held-over resources wait for their demand. The framework gets as much time to
 // resubscribe as agents get to reregister (`recovery`), and then the time `hold` to send its demand
 // again.
-void prolong_wait(const State& m, HeldOver& room, Time now) {
-  const Slot framework = m.frameworks.find(room.framework);
+void prolong_wait(const State& m, HeldOver& held, Time now) {
+  const Slot framework = m.frameworks.find(held.framework);
   if (framework == kNoSlot) {
-    room.until = now;
-  } else if (!room.back) {
-    room.back = m.frameworks[framework].served();
+    held.until = now;
+  } else if (!held.resubscribed) {
+    held.resubscribed = m.frameworks[framework].served();
     const PreemptionOptions& options = m.options.preemption;
-    const Duration wait =
-        wait_for(m.options.externals, room.framework, room.back ? options.hold : options.recovery);
-    room.until = room.back ? now + wait : std::max(room.until, m.preemption->elected + wait);
+    const Duration wait = timeout_for(m.options.externals, held.framework,
+                                      held.resubscribed ? options.hold : options.recovery);
+    held.until =
+        held.resubscribed ? now + wait : std::max(held.until, m.preemption->elected + wait);
   }
 }
 
 }  // namespace
 
-void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool awaited, Time now) {
+void inherit_preemptions(State& m, Slot agent, const RegisterAgent& message, bool awaited,
+                         Time now) {
   const AgentId id = m.agents[agent].id;
   for (const PreemptedTask& victim : message.preempted) {
     if (!victim.cause) continue;
-    learn_victim(m, agent, victim, awaited, now);
+    inherit_victim(m, agent, victim, awaited, now);
     if (!awaited || !victim.room_unused) continue;
     const PreemptionCause& cause = *victim.cause;
     std::vector<HeldOver>& all = m.preemption->held_over[id];
     const auto same = [&](const HeldOver& one) {
       return one.framework == cause.framework && one.role == cause.role;
     };
-    auto room = std::ranges::find_if(all, same);
-    const Duration hold = wait_for(m.options.externals, cause.framework, m.options.preemption.hold);
-    if (room == all.end()) room = all.insert(room, {cause.framework, cause.role, now + hold});
-    room->shapes.push_back(cause.shape);
+    auto held = std::ranges::find_if(all, same);
+    const Duration hold =
+        timeout_for(m.options.externals, cause.framework, m.options.preemption.hold);
+    if (held == all.end()) held = all.insert(held, {cause.framework, cause.role, now + hold});
+    held->shapes.push_back(cause.shape);
   }
-  if (m.preemption->held_over.contains(id)) Allocator::Rooms(*m.allocator).close(id);
+  if (m.preemption->held_over.contains(id)) Allocator::PreemptionAccess(*m.allocator).close(id);
   // Count the running tasks only at this point, when it is known which of them are victims.
   m.tasks.for_each(m.agents[agent].tasks, [&](Slot task) {
     if (m.tasks[task].state == TaskState::Killing) note_killed(m, task, {}, now);
@@ -95,22 +98,22 @@ Time end_unconfirmed_away(State& m, Time now) {
   return p.unconfirmed_away_end = kTimeMax;
 }
 
-Time hand_over_room(State& m, const Turn& turn) {
-  Allocator::Rooms rooms(*m.allocator);
-  std::optional<RoomMaker> maker;
+Time grant_held_over(State& m, const Turn& turn) {
+  Allocator::PreemptionAccess rooms(*m.allocator);
+  std::optional<Preemptor> maker;
   Time next = kTimeMax;
   auto& agents = m.preemption->held_over;
   for (const auto& entry : agents_by_priority(m)) {
     const AgentId id = entry.second;
     const auto at = agents.find(id);
     const Slot agent = m.agents.find(id);
-    for (HeldOver& room : at->second) prolong_wait(m, room, turn.now);
+    for (HeldOver& held : at->second) prolong_wait(m, held, turn.now);
     std::vector<WaitingShape> served;
-    std::erase_if(at->second, [&](const HeldOver& room) {
+    std::erase_if(at->second, [&](const HeldOver& held) {
       if (agent == kNoSlot || !m.agents[agent].accounted) return true;
-      const std::vector<WaitingShape> shapes = rooms.shapes(room.framework, room.role);
-      if (shapes.empty() && turn.now < room.until) {
-        next = std::min(next, room.until);
+      const std::vector<WaitingShape> shapes = rooms.shapes(held.framework, held.role);
+      if (shapes.empty() && turn.now < held.until) {
+        next = std::min(next, held.until);
         return false;
       }
       rooms.open(id);
@@ -118,7 +121,7 @@ Time hand_over_room(State& m, const Turn& turn) {
       Attempt::Pass pass;
       for (WaitingShape waiting : shapes) {
         const auto victims =
-            static_cast<std::uint32_t>(std::ranges::count(room.shapes, waiting.shape().name));
+            static_cast<std::uint32_t>(std::ranges::count(held.shapes, waiting.shape().name));
         if (!can_be_offered(m, waiting.shape())) continue;
         if (victims > 0 || has_claim(m, waiting)) served.push_back(waiting);
         waiting.has_victims = true;

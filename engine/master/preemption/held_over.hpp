@@ -15,7 +15,8 @@ namespace meseta::master {
 // Takes over the preemptions that a registering agent reports. Must be called after the agent's
 // tasks have been added. `awaited` is true if this is the agent's first registration with this
 // leader.
-void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool awaited, Time now);
+void inherit_preemptions(State& m, Slot agent, const RegisterAgent& message, bool awaited,
+                         Time now);
 
 // Once the time has come, stops counting the tasks that earlier masters preempted as "away" in
 // their AwayLimit groups. Returns the time at which this is due, or kTimeMax if nothing is pending.
@@ -23,6 +24,6 @@ Time end_unconfirmed_away(State& m, Time now);
 
 // Gives held-over resources to the demands that have been sent again, and resumes offers from each
 // agent that waits for no other demand. Returns the time at which the next wait expires.
-Time hand_over_room(State& m, const Turn& turn);
+Time grant_held_over(State& m, const Turn& turn);
 
 }  // namespace meseta::master

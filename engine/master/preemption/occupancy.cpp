@@ -44,7 +44,7 @@ void count_leaving_executor(State& m, const TaskRecord& record) {
   occupants.add(record.agent, std::move(occupant));
 }
 
-void let_leave(State& m, Slot agent, Occupant occupant, Time end) {
+void mark_leaving(State& m, Slot agent, Occupant occupant, Time end) {
   occupant.standing = Occupant::Standing::Leaving;
   occupant.deadline = end + m.options.preemption.hold;
   occupant.present = false;
@@ -94,9 +94,9 @@ void note_killed(State& m, Slot task, std::optional<Duration> grace, Time now) {
   // The kill cannot be sent until the agent reregisters. So make the task overdue immediately,
   // which means that its resources do not count as about to be freed.
   if (m.agents[record.agent].state != AgentState::Registered)
-    return let_leave(m, record.agent, std::move(occupant), now - m.options.preemption.hold);
-  let_leave(m, record.agent, std::move(occupant),
-            now + grace_of_victim(m, grace.value_or(record.info->kill_grace)));
+    return mark_leaving(m, record.agent, std::move(occupant), now - m.options.preemption.hold);
+  mark_leaving(m, record.agent, std::move(occupant),
+               now + grace_of_victim(m, grace.value_or(record.info->kill_grace)));
 }
 
 void preempt(State& m, Slot task, PreemptionCause cause, const Turn& turn) {
@@ -110,12 +110,12 @@ void preempt(State& m, Slot task, PreemptionCause cause, const Turn& turn) {
     cause.group = record.info->away->group;
     away_group_of(m, record).preempt(cause);
   }
-  let_leave(m, record.agent, std::move(occupant), turn.now + cause.grace);
+  mark_leaving(m, record.agent, std::move(occupant), turn.now + cause.grace);
   ++m.stats.tasks_preempted;
   if (cause.loan) ++m.stats.tasks_preempted_for_loans;
   m.stats.lost_cpu_ms += work_lost(record.info->resources->cpus(), cause.run_time);
   m.stats.lost_gpu_ms += work_lost(record.info->resources->gpus(), cause.run_time);
-  if (is_job_part(task)) return note_victim(m, task & ~kJobPartBit, make_ref(std::move(cause)));
+  if (is_job_part(task)) return record_victim(m, task & ~kJobPartBit, make_ref(std::move(cause)));
   m.tasks[task].kill_wanted = true;
   const Ref<PreemptionCause> kept = m.preemption->causes[task] = make_ref(std::move(cause));
   turn.out.send(m.agents[record.agent].session,

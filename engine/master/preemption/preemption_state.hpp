@@ -33,7 +33,7 @@ struct Attempt {
     // The index entry at which the pass continues, or nullopt if it starts from the beginning.
     std::optional<Occupants::Entry> next;
     Bits seen;  // The agents that this pass has examined without finding enough resources.
-    PreemptionObstacle obstacle = PreemptionObstacle::NoLowerPriority;
+    PreemptionWaitReason wait_reason = PreemptionWaitReason::NoLowerPriority;
     Text name;  // The role or group to which `obstacle` refers, if any.
     // The earliest time at which an obstacle expires on its own, without any event.
     Time wake = kTimeMax;
@@ -57,11 +57,11 @@ struct HeldOver {
   Time until;
   // For each victim, the name of the shape for which it was preempted.
   std::vector<Text> shapes = {};
-  bool back = false;  // True if the framework has resubscribed with this leader.
+  bool resubscribed = false;  // True if the framework has resubscribed with this leader.
 };
 
 struct Preemption {
-  struct OfFramework {
+  struct FrameworkState {
     std::map<Text, AwayGroup> groups;
     std::map<Text, Penalty> penalties;  // The framework's penalties for unused resources, by role.
   };
@@ -69,7 +69,7 @@ struct Preemption {
   Occupants occupants;
   // Why each victim was preempted, by task slot. An entry stays until the task is removed.
   Lookup<std::uint64_t, Ref<PreemptionCause>> causes;
-  std::map<Slot, OfFramework> frameworks;
+  std::map<Slot, FrameworkState> frameworks;
   // The search state of each waiting shape, by framework, role and shape name.
   std::map<std::tuple<FrameworkId, Text, Text>, Attempt> attempts;
   std::map<AgentId, std::vector<HeldOver>> held_over;

@@ -13,15 +13,15 @@ namespace {
 // The work budget of one round, as a number of agents that are searched for victims.
 constexpr std::int64_t kAgentsPerRoundMax = 1024;
 // This many checks of an agent without victims cost as much as one search for victims.
-constexpr std::int64_t kLooksPerAgent = 8;
-// Skipping this many agents in loose_ costs as much as one search for victims.
-constexpr std::int64_t kLoosePerAgent = 1024;
+constexpr std::int64_t kChecksPerAgent = 8;
+// Skipping this many agents in spare_agents_ costs as much as one search for victims.
+constexpr std::int64_t kSkipsPerAgent = 1024;
 
 }  // namespace
 
-RoomMaker::RoomMaker(State& m, const Turn& turn)
-    : m_(m), turn_(turn), rooms_(*m.allocator), work_left_(kAgentsPerRoundMax) {
-  loose_.reserve(m.offers.size() + 1);
+Preemptor::Preemptor(State& m, const Turn& turn)
+    : m_(m), turn_(turn), allocator_(*m.allocator), work_left_(kAgentsPerRoundMax) {
+  spare_agents_.reserve(m.offers.size() + 1);
   for (const Slot slot : m.frameworks.ordered()) {
     const FrameworkRecord& framework = m.frameworks[slot];
     if (framework.offers.first == kNoSlot) continue;
@@ -30,32 +30,34 @@ RoomMaker::RoomMaker(State& m, const Turn& turn)
                                          [&](OfferTable::Number number) {
                                            const OfferRecord& offer = m.offers[number];
                                            sums[offer.role] += offer.resources.ordinary();
-                                           if (offer.of_agent.previous == kNoSlot) add_loose(offer);
+                                           if (offer.of_agent.previous == kNoSlot)
+                                             add_spare_agent(offer);
                                          });
     for (std::size_t i = 0; i < sums.size(); ++i) offered_.add(framework.roles[i], sums[i]);
   }
   for (const auto& [agent, tasks] : m.preemption->occupants.leaving_by_agent())
-    loose_.push_back({agent});
+    spare_agents_.push_back({agent});
 }
 
-void RoomMaker::add_loose(const OfferRecord& first) {
-  const Resources& free = rooms_.free(m_.agents[first.agent].id);
-  Loose loose{first.agent, free.cpus(), free.mem(), free.gpus()};
+void Preemptor::add_spare_agent(const OfferRecord& first) {
+  const Resources& free = allocator_.free(m_.agents[first.agent].id);
+  SpareAgent loose{first.agent, free.cpus(), free.mem(), free.gpus()};
   for (const OfferRecord* offer = &first;; offer = &m_.offers[offer->of_agent.next]) {
     loose.cpus += offer->resources.cpus();
     loose.mem += offer->resources.mem();
     loose.gpus += offer->resources.gpus();
     if (offer->of_agent.next == kNoSlot) break;
   }
-  loose_.push_back(loose);
+  spare_agents_.push_back(loose);
 }
 
-bool RoomMaker::wants(const WaitingShape& waiting) const {
-  return rooms_.due(waiting) > 0 && rooms_.holds().count < m_.options.preemption.holds_max &&
-         rooms_.is_within_team_limits(waiting);
+bool Preemptor::needs_hold(const WaitingShape& waiting) const {
+  return allocator_.due(waiting) > 0 &&
+         allocator_.holds().count < m_.options.preemption.holds_max &&
+         allocator_.is_within_team_limits(waiting);
 }
 
-void RoomMaker::carry_out(const WaitingShape& waiting, RoomPlan plan) {
+void Preemptor::execute(const WaitingShape& waiting, PreemptionPlan plan) {
   for (const OfferTable::Number number : plan.offers) {
     const OfferRecord& offer = m_.offers[number];
     offered_.subtract(m_.frameworks[offer.framework].roles[offer.role], offer.resources.ordinary());
@@ -79,52 +81,52 @@ void RoomMaker::carry_out(const WaitingShape& waiting, RoomPlan plan) {
     if (quota.limits.without(quotas.consumed(role)).cap(copy) == copy) return;
     until = std::max(until, m_.preemption->occupants.last_deadline());
   });
-  rooms_.hold(waiting, m_.agents[plan.agent].id, std::move(plan.copy), until);
+  allocator_.hold(waiting, m_.agents[plan.agent].id, std::move(plan.copy), until);
   // Trigger another round, which offers the hold if its resources are all free.
   ++m_.preemption->events;
   --work_left_;
 }
 
-void RoomMaker::fill(const WaitingShape& waiting, Slot agent, Attempt::Pass& pass,
+void Preemptor::fill(const WaitingShape& waiting, Slot agent, Attempt::Pass& pass,
                      std::uint32_t copies_max) {
-  for (; copies_max > 0 && wants(waiting); --copies_max) {
+  for (; copies_max > 0 && needs_hold(waiting); --copies_max) {
     auto plan = RoomSearch(m_, waiting, offered_, pass, turn_.now).without_victims(agent);
     // Check the claim again, because this copy may exceed the guarantee that gave the first copy
     // its claim.
     if (!plan || (!plan->offers.empty() && !has_claim(m_, waiting))) return;
-    carry_out(waiting, *std::move(plan));
+    execute(waiting, *std::move(plan));
   }
 }
 
-void RoomMaker::use_loose_room(const WaitingShape& waiting, Attempt::Pass& pass) {
-  work_left_ -= static_cast<std::int64_t>(loose_.size()) / kLoosePerAgent;
+void Preemptor::use_spare_agents(const WaitingShape& waiting, Attempt::Pass& pass) {
+  work_left_ -= static_cast<std::int64_t>(spare_agents_.size()) / kSkipsPerAgent;
   const Resources& shape = waiting.shape().resources;
-  const Loose least{kNoSlot, shape.cpus(), shape.mem(), shape.gpus()};
+  const SpareAgent least{kNoSlot, shape.cpus(), shape.mem(), shape.gpus()};
   std::int64_t looks = 0;
-  for (auto next = loose_.begin(); wants(waiting) && has_claim(m_, waiting); ++next) {
+  for (auto next = spare_agents_.begin(); needs_hold(waiting) && has_claim(m_, waiting); ++next) {
     RoomSearch search(m_, waiting, offered_, pass, turn_.now);
-    next = std::find_if(next, loose_.end(), [&](const Loose& loose) {
+    next = std::find_if(next, spare_agents_.end(), [&](const SpareAgent& loose) {
       if (loose.cpus < least.cpus || loose.mem < least.mem || loose.gpus < least.gpus) return false;
-      if (++looks % kLooksPerAgent == 0) --work_left_;
+      if (++looks % kChecksPerAgent == 0) --work_left_;
       return search.without_victims(loose.agent).has_value();
     });
-    if (next == loose_.end()) return;
+    if (next == spare_agents_.end()) return;
     fill(waiting, next->agent, pass);
   }
 }
 
-bool RoomMaker::serve(const WaitingShape& waiting, Attempt::Pass& pass) {
+bool Preemptor::serve(const WaitingShape& waiting, Attempt::Pass& pass) {
   // Each shape that is served gets a full round's work budget of its own, regardless of how many
   // offers there are.
   std::int64_t own_left = kAgentsPerRoundMax;
-  use_loose_room(waiting, pass);
-  while (own_left > 0 && wants(waiting)) {
+  use_spare_agents(waiting, pass);
+  while (own_left > 0 && needs_hold(waiting)) {
     if (!has_claim(m_, waiting)) return false;
     const auto work = static_cast<std::int64_t>(
         std::min<std::size_t>(m_.options.preemption.agents_max, m_.agents.size() + 1));
     own_left -= work;
     work_left_ -= work;
-    auto plan = RoomSearch(m_, waiting, offered_, pass, turn_.now).among_next_agents();
+    auto plan = RoomSearch(m_, waiting, offered_, pass, turn_.now).search_next_agents();
     if (!plan && !pass.next) return false;
     if (!plan) {
       // An unsuccessful search counts three times, so that the master returns to other events
@@ -133,10 +135,10 @@ bool RoomMaker::serve(const WaitingShape& waiting, Attempt::Pass& pass) {
       continue;
     }
     const Slot agent = plan->agent;
-    loose_.push_back({agent});
-    carry_out(waiting, *std::move(plan));
+    spare_agents_.push_back({agent});
+    execute(waiting, *std::move(plan));
     fill(waiting, agent, pass);
-    pass.obstacle = PreemptionObstacle::NoLowerPriority;
+    pass.wait_reason = PreemptionWaitReason::NoLowerPriority;
   }
   return true;
 }

@@ -1,4 +1,4 @@
-// RoomMaker frees resources for waiting shapes during one round of preemption. It rescinds offers,
+// Preemptor frees resources for waiting shapes during one round of preemption. It rescinds offers,
 // kills victims, and holds the freed resources for the shape.
 //
 // It kills no task as long as rescinding offers, or waiting for tasks that are already being
@@ -12,9 +12,9 @@
 
 namespace meseta::master {
 
-class RoomMaker {
+class Preemptor {
  public:
-  RoomMaker(State& m, const Turn& turn);
+  Preemptor(State& m, const Turn& turn);
 
   // Holds resources on `agent` for as many copies of the shape, up to `copies_max`, as fit without
   // preempting another task.
@@ -31,24 +31,24 @@ class RoomMaker {
  private:
   // An agent on which a copy may fit without victims, with upper bounds of the resources that are
   // available there.
-  struct Loose {
+  struct SpareAgent {
     Slot agent = kNoSlot;
     Quantity cpus = kQuantityMax;
     Quantity mem = kQuantityMax;
     Quantity gpus = kQuantityMax;
   };
 
-  void add_loose(const OfferRecord& first);
-  [[nodiscard]] bool wants(const WaitingShape& waiting) const;
-  void carry_out(const WaitingShape& waiting, RoomPlan plan);
-  void use_loose_room(const WaitingShape& waiting, Attempt::Pass& pass);
+  void add_spare_agent(const OfferRecord& first);
+  [[nodiscard]] bool needs_hold(const WaitingShape& waiting) const;
+  void execute(const WaitingShape& waiting, PreemptionPlan plan);
+  void use_spare_agents(const WaitingShape& waiting, Attempt::Pass& pass);
 
   State& m_;
   const Turn& turn_;
-  Allocator::Rooms rooms_;
+  Allocator::PreemptionAccess allocator_;
   RoleSums offered_;
   // The agents that have offers, followed by the agents that have tasks being killed.
-  std::vector<Loose> loose_;
+  std::vector<SpareAgent> spare_agents_;
   // The remaining work budget of this round, as a number of agents to examine.
   std::int64_t work_left_;
 };

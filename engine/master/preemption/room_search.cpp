@@ -30,40 +30,40 @@ RoomSearch::RoomSearch(State& m, const WaitingShape& waiting, const RoleSums& of
       room_(m, waiting, claim_, pass.wake, now),
       victims_(m, waiting, claim_, room_, now) {}
 
-void RoomSearch::note(PreemptionObstacle obstacle, const Text& name) {
-  if (obstacle <= pass_.obstacle) return;
-  pass_.obstacle = obstacle;
+void RoomSearch::record_wait_reason(PreemptionWaitReason reason, const Text& name) {
+  if (reason <= pass_.wait_reason) return;
+  pass_.wait_reason = reason;
   pass_.name = name;
 }
 
-std::optional<RoomPlan> RoomSearch::without_victims(Slot agent) {
+std::optional<PreemptionPlan> RoomSearch::without_victims(Slot agent) {
   if (!room_.measure(agent) || !room_.needs().empty()) return std::nullopt;
   std::optional<Resources> copy = room_.copy_with({}, {});
   if (!copy) return std::nullopt;
-  return RoomPlan{agent, *std::move(copy), room_.offers()};
+  return PreemptionPlan{agent, *std::move(copy), room_.offers()};
 }
 
-bool RoomSearch::may_end(Priority priority, const Text& role) {
+bool RoomSearch::may_preempt(Priority priority, const Text& role) {
   return priority < waiting_.priority() || claim_.on(role).borrows;
 }
 
-bool RoomSearch::suits(Slot agent) {
-  note(PreemptionObstacle::NoAgent);
+bool RoomSearch::is_suitable(Slot agent) {
+  record_wait_reason(PreemptionWaitReason::NoAgent);
   if (room_.free_on(agent) == nullptr) return false;
   const Resources& total = m_.allocator->total(m_.agents[agent].id);
   if (total.scalars().contains(waiting_.shape().resources.scalars())) return true;
-  note(PreemptionObstacle::TooLittle);
+  record_wait_reason(PreemptionWaitReason::TooLittle);
   return false;
 }
 
 void RoomSearch::list_host(AgentId host) {
   const Occupants& occupants = m_.preemption->occupants;
   const auto first = occupants.index().begin();
-  if (first != occupants.index().end() && may_end(first->priority, first->role))
-    note(PreemptionObstacle::NoAgent);
+  if (first != occupants.index().end() && may_preempt(first->priority, first->role))
+    record_wait_reason(PreemptionWaitReason::NoAgent);
   const Slot agent = host.valid() ? m_.agents.find(host) : kNoSlot;
-  const auto candidate = [&](const Occupant& one) { return may_end(one.priority, one.role); };
-  if (std::ranges::any_of(occupants.on(agent), candidate) && suits(agent))
+  const auto candidate = [&](const Occupant& one) { return may_preempt(one.priority, one.role); };
+  if (std::ranges::any_of(occupants.on(agent), candidate) && is_suitable(agent))
     listed_.push_back({agent, kPriorityMin});
 }
 
@@ -75,9 +75,9 @@ std::optional<Occupants::Entry> RoomSearch::list_next_agents() {
        entry != index.end() && pass_.seen.count() != m_.agents.size(); ++entry, --left) {
     if (entry->priority >= waiting_.priority() && claim_.lent().empty()) break;
     if (listed_.size() == agents_max || left <= 0) return *entry;
-    if (pass_.seen.test(entry->agent) || !may_end(entry->priority, entry->role)) continue;
+    if (pass_.seen.test(entry->agent) || !may_preempt(entry->priority, entry->role)) continue;
     pass_.seen.set(entry->agent);
-    if (suits(entry->agent)) {
+    if (is_suitable(entry->agent)) {
       listed_.push_back({entry->agent, entry->priority});
     } else {
       left -= kEntriesPerUnsuitedAgent;
@@ -86,8 +86,8 @@ std::optional<Occupants::Entry> RoomSearch::list_next_agents() {
   return std::nullopt;
 }
 
-std::optional<RoomPlan> RoomSearch::best_of_listed() {
-  std::optional<RoomPlan> best;
+std::optional<PreemptionPlan> RoomSearch::best_of_listed() {
+  std::optional<PreemptionPlan> best;
   std::uint32_t steps_left = kChoiceStepsMax;
   for (std::size_t i = 0; i < listed_.size(); ++i) {
     const auto [agent, lowest] = listed_[i];
@@ -97,23 +97,23 @@ std::optional<RoomPlan> RoomSearch::best_of_listed() {
       prefetch_lines(next.data(), next.size_bytes());
     }
     if (!room_.measure(agent)) continue;
-    single_out(m_, agent);
+    split_into_tasks(m_, agent);
     const auto parts = static_cast<std::uint32_t>(std::min(listed_.size() - i, kChoicePartsMax));
     const std::uint32_t given = std::max(kChoiceStepsMin, steps_left / parts);
     std::uint32_t steps = given;
     if (auto plan = victims_.choose(best ? &best->cost : nullptr, steps)) {
       best = std::move(plan);
     } else if (!best) {
-      const auto [obstacle, name] = victims_.obstacle();
-      note(obstacle, name);
+      const auto [reason, name] = victims_.wait_reason();
+      record_wait_reason(reason, name);
     }
     steps_left -= std::min(steps_left, given - steps);
   }
   return best;
 }
 
-std::optional<RoomPlan> RoomSearch::among_next_agents() {
-  const Allocator::Rooms rooms(*m_.allocator);
+std::optional<PreemptionPlan> RoomSearch::search_next_agents() {
+  const Allocator::PreemptionAccess rooms(*m_.allocator);
   listed_.clear();
   std::optional<Occupants::Entry> next;
   if (const std::optional<AgentId> host = rooms.only_host(waiting_)) {
@@ -122,7 +122,7 @@ std::optional<RoomPlan> RoomSearch::among_next_agents() {
     next = list_next_agents();
   }
   const bool ranked = rooms.ranks_victims();
-  std::optional<RoomPlan> best = best_of_listed();
+  std::optional<PreemptionPlan> best = best_of_listed();
   // The policy that ranks victims failed during the search, so search again without it.
   if (ranked && !rooms.ranks_victims()) best = best_of_listed();
   if (!best) {

@@ -18,12 +18,12 @@ class RoomSearch {
   RoomSearch(State& m, const WaitingShape& waiting, const RoleSums& offered, Attempt::Pass& pass,
              Time now);
 
-  [[nodiscard]] std::optional<RoomPlan> without_victims(Slot agent);
+  [[nodiscard]] std::optional<PreemptionPlan> without_victims(Slot agent);
 
   // Examines the next agents of the pass, at most PreemptionOptions::agents_max, and returns the
   // cheapest plan among them. If there is none, returns nullopt and advances the pass. Its `next`
   // is unset once all agents have been examined.
-  [[nodiscard]] std::optional<RoomPlan> among_next_agents();
+  [[nodiscard]] std::optional<PreemptionPlan> search_next_agents();
 
  private:
   struct Listed {
@@ -31,14 +31,14 @@ class RoomSearch {
     Priority lowest = 0;  // The lowest priority among the agent's tasks that may be preempted.
   };
 
-  void note(PreemptionObstacle obstacle, const Text& name = {});
-  [[nodiscard]] bool may_end(Priority priority, const Text& role);
-  [[nodiscard]] bool suits(Slot agent);
+  void record_wait_reason(PreemptionWaitReason reason, const Text& name = {});
+  [[nodiscard]] bool may_preempt(Priority priority, const Text& role);
+  [[nodiscard]] bool is_suitable(Slot agent);
   void list_host(AgentId host);
   // Fills listed_ with the next agents of the pass. Returns the index entry at which to continue,
   // or nullopt at the end.
   [[nodiscard]] std::optional<Occupants::Entry> list_next_agents();
-  [[nodiscard]] std::optional<RoomPlan> best_of_listed();
+  [[nodiscard]] std::optional<PreemptionPlan> best_of_listed();
 
   State& m_;
   const WaitingShape& waiting_;

@@ -4,7 +4,7 @@
 //    rescinded for any role that has stopped lending.
 // 2. It runs the allocator, which offers the holds whose resources are all free, and whatever fits
 //    without a victim.
-// 3. It lets RoomMaker search for each shape that is still waiting. RoomMaker kills victims and
+// 3. It lets Preemptor search for each shape that is still waiting. Preemptor kills victims and
 //    holds their resources, which step 2 of a later round offers.
 //
 // One search through all agents is called a pass. The work of a round is bounded, so a pass can
@@ -55,32 +55,32 @@ constexpr Duration kPenaltyMin = seconds(1);
 constexpr Duration kPenaltyMax = minutes(1);
 
 // An obstacle to preemption that is known without a search, and the time at which it ends.
-struct Hindrance {
-  PreemptionObstacle obstacle = PreemptionObstacle::None;
+struct KnownWait {
+  PreemptionWaitReason reason = PreemptionWaitReason::None;
   Time until = kTimeMax;
 };
 
-Hindrance hindrance_of(const State& m, const WaitingShape& waiting, Time now) {
-  if (!m.preemption) return {PreemptionObstacle::Off};
+KnownWait known_wait_of(const State& m, const WaitingShape& waiting, Time now) {
+  if (!m.preemption) return {PreemptionWaitReason::Off};
   const Preemption& p = *m.preemption;
-  const Allocator::Rooms rooms(*m.allocator);
+  const Allocator::PreemptionAccess rooms(*m.allocator);
   if (rooms.paused()) {
-    return {PreemptionObstacle::Recovering, p.elected + m.options.quota_recovery_timeout};
+    return {PreemptionWaitReason::Recovering, p.elected + m.options.quota_recovery_timeout};
   }
   if (const Time end = p.elected + m.options.preemption.recovery;
       m.agents_awaited > 0 && now < end) {
-    return {PreemptionObstacle::Recovering, end};
+    return {PreemptionWaitReason::Recovering, end};
   }
-  if (!has_claim(m, waiting)) return {PreemptionObstacle::NoLowerPriority};
-  if (!can_be_offered(m, waiting.shape())) return {PreemptionObstacle::NeverOffered};
-  if (!rooms.is_within_team_limits(waiting)) return {PreemptionObstacle::TeamLimit};
+  if (!has_claim(m, waiting)) return {PreemptionWaitReason::NoLowerPriority};
+  if (!can_be_offered(m, waiting.shape())) return {PreemptionWaitReason::NeverOffered};
+  if (!rooms.is_within_team_limits(waiting)) return {PreemptionWaitReason::TeamLimit};
   if (rooms.holds().count >= m.options.preemption.holds_max)
-    return {PreemptionObstacle::TooManyHolds};
+    return {PreemptionWaitReason::TooManyHolds};
   const auto own = p.frameworks.find(m.frameworks.find(waiting.framework));
   if (own == p.frameworks.end()) return {};
   const auto penalty = own->second.penalties.find(waiting.role);
   if (penalty == own->second.penalties.end() || penalty->second.until <= now) return {};
-  return {PreemptionObstacle::RoomUnused, penalty->second.until};
+  return {PreemptionWaitReason::RoomUnused, penalty->second.until};
 }
 
 // Returns the time at which the shape's search should next run. It is due immediately if a pass is
@@ -93,16 +93,16 @@ Time due_time(const Preemption& p, const Attempt& attempt) {
 
 // Continues the shape's current pass, or begins a new pass. If the pass ends without success, sets
 // the pause before the next pass.
-void make_attempt(State& m, RoomMaker& maker, const WaitingShape& waiting, Attempt& attempt,
+void make_attempt(State& m, Preemptor& maker, const WaitingShape& waiting, Attempt& attempt,
                   Time now) {
   const Preemption& p = *m.preemption;
-  Allocator::Rooms rooms(*m.allocator);
+  Allocator::PreemptionAccess rooms(*m.allocator);
   if (!attempt.pass) attempt.pass = {.begun = now, .events = p.events};
   attempt.served = p.rounds;
   Attempt::Pass& pass = *attempt.pass;
   const std::uint32_t due = rooms.due(waiting);
   if (rooms.has_room(waiting)) {
-    pass.obstacle = PreemptionObstacle::HasRoom;
+    pass.wait_reason = PreemptionWaitReason::HasRoom;
   } else if (maker.serve(waiting, pass)) {
     // Nothing was found yet. The next round continues the pass.
     if (rooms.due(waiting) == due) return;
@@ -121,17 +121,17 @@ void make_attempt(State& m, RoomMaker& maker, const WaitingShape& waiting, Attem
 // due.
 Time serve_waiting(State& m, const Turn& turn) {
   Preemption& p = *m.preemption;
-  std::optional<RoomMaker> maker;
+  std::optional<Preemptor> maker;
   // Also serve one of the shapes that the round's work budget does not reach. Otherwise shapes that
   // can never be satisfied could starve it.
   WaitingShape left_out;
-  Attempt* its_attempt = nullptr;
+  Attempt* own_attempt = nullptr;
   Time next = kTimeMax;
-  for (const WaitingShape& waiting : Allocator::Rooms(*m.allocator).waiting()) {
-    const Hindrance hindrance = hindrance_of(m, waiting, turn.now);
-    next = std::min(next, hindrance.until);
-    const bool crowded = hindrance.obstacle == PreemptionObstacle::TooManyHolds;
-    if (hindrance.obstacle != PreemptionObstacle::None && !crowded) continue;
+  for (const WaitingShape& waiting : Allocator::PreemptionAccess(*m.allocator).waiting()) {
+    const KnownWait known_wait = known_wait_of(m, waiting, turn.now);
+    next = std::min(next, known_wait.until);
+    const bool crowded = known_wait.reason == PreemptionWaitReason::TooManyHolds;
+    if (known_wait.reason != PreemptionWaitReason::None && !crowded) continue;
     Attempt& attempt = p.attempts[{waiting.framework, waiting.role, waiting.shape().name}];
     if (!(attempt.shape == waiting.entry->shape)) attempt = {.shape = waiting.entry->shape};
     attempt.round = p.rounds;
@@ -141,13 +141,13 @@ Time serve_waiting(State& m, const Turn& turn) {
       if (!maker) maker.emplace(m, turn);
       make_attempt(m, *maker, waiting, attempt, turn.now);
     } else if (due_time(p, attempt) <= turn.now &&
-               (its_attempt == nullptr || attempt.served <= its_attempt->served)) {
+               (own_attempt == nullptr || attempt.served <= own_attempt->served)) {
       left_out = waiting;
-      its_attempt = &attempt;
+      own_attempt = &attempt;
     }
     next = std::min(next, due_time(p, attempt));
   }
-  if (maker && its_attempt != nullptr) make_attempt(m, *maker, left_out, *its_attempt, turn.now);
+  if (maker && own_attempt != nullptr) make_attempt(m, *maker, left_out, *own_attempt, turn.now);
   // Delete the attempts of shapes that are not waiting any more, or that are blocked by an
   // obstacle.
   std::erase_if(p.attempts, [&](const auto& entry) { return entry.second.round != p.rounds; });
@@ -155,7 +155,7 @@ Time serve_waiting(State& m, const Turn& turn) {
 }
 
 void add_holds(const State& m, const WaitingShape& waiting, ShapeOutlook& outlook) {
-  const Allocator::Rooms rooms(*m.allocator);
+  const Allocator::PreemptionAccess rooms(*m.allocator);
   for (const auto& [agent, holds] : rooms.holds().by_agent) {
     for (const Hold& hold : holds) {
       if (hold.client != waiting.client || hold.shape->name != waiting.shape().name) continue;
@@ -180,7 +180,7 @@ void arm_round(State& m, const Turn& turn) {
   Preemption& p = *m.preemption;
   // Do not count a round as an event, or each round would trigger the next.
   if (!std::exchange(p.in_round, false)) ++p.events;
-  const bool busy = Allocator::Rooms(*m.allocator).busy() || !p.held_over.empty();
+  const bool busy = Allocator::PreemptionAccess(*m.allocator).has_work() || !p.held_over.empty();
   const Time wanted = !busy ? kTimeMax : p.events != p.events_seen ? turn.now : p.wake;
   const Time due = std::max({wanted, p.next_round, turn.now});
   if (due == p.armed || (due <= turn.now && p.armed <= turn.now)) return;
@@ -189,15 +189,15 @@ void arm_round(State& m, const Turn& turn) {
   turn.arm(AlarmKind::Preemption, 0, due);
 }
 
-void make_round(State& m, const Turn& turn) {
+void run_round(State& m, const Turn& turn) {
   Preemption& p = *m.preemption;
-  Allocator::Rooms rooms(*m.allocator);
+  Allocator::PreemptionAccess rooms(*m.allocator);
   p.armed = kTimeMax;
   p.in_round = true;
   p.next_round = turn.now + kRoundInterval;
   ++p.rounds;
   p.occupants.expire(turn.now);
-  p.wake = rooms.paused() ? kTimeMax : hand_over_room(m, turn);
+  p.wake = rooms.paused() ? kTimeMax : grant_held_over(m, turn);
   p.wake = std::min(p.wake, end_unconfirmed_away(m, turn.now));
   if (rooms.take_lending_stopped()) rescind_for_guarantees(m, rooms.lenders(), turn);
   const AllocatorStats before = m.allocator->stats();
@@ -210,13 +210,13 @@ void make_round(State& m, const Turn& turn) {
   if (after.grants != before.grants || after.holds_dropped != before.holds_dropped) ++p.events;
   p.events_seen = p.events;
   p.wake = std::min(p.wake, serve_waiting(m, turn));
-  tell_of_victims(m, turn);
+  notify_of_victims(m, turn);
   for (const auto& [agent, holds] : rooms.holds().by_agent) {
     for (const Hold& hold : holds) p.wake = std::min(p.wake, hold.until);
   }
 }
 
-void note_room_used(State& m, Slot framework, const Text& role, bool used, Time now) {
+void record_hold_use(State& m, Slot framework, const Text& role, bool used, Time now) {
   auto& penalties = m.preemption->frameworks[framework].penalties;
   if (used) {
     penalties.erase(role);
@@ -229,24 +229,25 @@ void note_room_used(State& m, Slot framework, const Text& role, bool used, Time 
 std::vector<ShapeOutlook> outlook_of(const State& m, FrameworkId framework, const Text& role,
                                      Time now) {
   std::vector<ShapeOutlook> all;
-  for (const WaitingShape& waiting : Allocator::Rooms(*m.allocator).shapes(framework, role)) {
+  for (const WaitingShape& waiting :
+       Allocator::PreemptionAccess(*m.allocator).shapes(framework, role)) {
     const FrameworkInfo& info = *m.frameworks[m.frameworks.find(framework)].info;
     ShapeOutlook& outlook =
         all.emplace_back(ShapeOutlook{.shape = waiting.entry->shape,
-                                      .asked = m.allocator->quotas().priorities(role).asked(
+                                      .requested = m.allocator->quotas().priorities(role).asked(
                                           waiting.shape().priority, info.priority),
                                       .priority = waiting.priority(),
                                       .lender = m.preemption ? lender_for(m, waiting) : Text(),
                                       .waiting = waiting.entry->wanted()});
     if (waiting.entry->offered > 0) add_holds(m, waiting, outlook);
     if (outlook.waiting == 0) continue;
-    const Hindrance hindrance = hindrance_of(m, waiting, now);
-    outlook.obstacle = hindrance.obstacle;
-    outlook.until = hindrance.until;
-    if (outlook.obstacle != PreemptionObstacle::None) continue;
+    const KnownWait known_wait = known_wait_of(m, waiting, now);
+    outlook.wait_reason = known_wait.reason;
+    outlook.until = known_wait.until;
+    if (outlook.wait_reason != PreemptionWaitReason::None) continue;
     const auto attempt = m.preemption->attempts.find({framework, role, waiting.shape().name});
     if (attempt == m.preemption->attempts.end() || !attempt->second.failed) continue;
-    outlook.obstacle = attempt->second.failed->obstacle;
+    outlook.wait_reason = attempt->second.failed->wait_reason;
     outlook.name = attempt->second.failed->name;
   }
   return all;

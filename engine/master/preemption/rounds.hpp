@@ -18,10 +18,10 @@ namespace meseta::master {
 void begin_preemption(State& m, Time now);  // Creates the state of preemption after an election.
 // Sets the alarm for the next round. It is called after each event.
 void arm_round(State& m, const Turn& turn);
-void make_round(State& m, const Turn& turn);
+void run_round(State& m, const Turn& turn);
 // Records whether the framework used an offer of resources that preemption freed for it. If it did
 // not, the next preemption for this framework and role is delayed.
-void note_room_used(State& m, Slot framework, const Text& role, bool used, Time now);
+void record_hold_use(State& m, Slot framework, const Text& role, bool used, Time now);
 
 [[nodiscard]] std::vector<ShapeOutlook> outlook_of(const State& m, FrameworkId framework,
                                                    const Text& role, Time now);

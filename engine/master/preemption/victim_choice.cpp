@@ -37,7 +37,8 @@ bool operator<(const VictimCost& a, const VictimCost& b) {
     if (const auto order = compare_levels(a.levels[i], b.levels[i]); order != 0) return order < 0;
     if (a.levels[i].tasks != b.levels[i].tasks) return a.levels[i].tasks < b.levels[i].tasks;
   }
-  return a.levels.size() != b.levels.size() ? a.levels.size() < b.levels.size() : a.lost < b.lost;
+  return a.levels.size() != b.levels.size() ? a.levels.size() < b.levels.size()
+                                            : a.lost_work < b.lost_work;
 }
 
 std::span<const std::int64_t> VictimChoice::gives(const VictimProblem::Effect& effect) const {
@@ -77,12 +78,12 @@ void VictimChoice::sort_candidates() {
       sizes_[i] += std::min(gives_at_most(i, n), needs_[n]) * kSizeSteps / needs_[n];
     }
     if (all[i].level.tasks > 1) sizes_[i] /= all[i].level.tasks;
-    least_lost_ = i == 0 ? all[i].lost : std::min(least_lost_, all[i].lost);
+    least_lost_work_ = i == 0 ? all[i].lost_work : std::min(least_lost_work_, all[i].lost_work);
   }
   std::sort(order_.begin(), order_.end(), [&](std::uint32_t a, std::uint32_t b) {
     if (const auto order = compare_levels(all[a].level, all[b].level); order != 0) return order < 0;
     if (sizes_[a] != sizes_[b]) return sizes_[a] > sizes_[b];
-    return all[a].lost != all[b].lost ? all[a].lost < all[b].lost : a < b;
+    return all[a].lost_work != all[b].lost_work ? all[a].lost_work < all[b].lost_work : a < b;
   });
   sums_.assign(width, 0);
   largest_.assign(width, 0);
@@ -116,7 +117,7 @@ bool VictimChoice::count(std::uint32_t candidate, std::int64_t sign) {
   return apply(problem_->executors[one.executor].effect, sign) && allowed;
 }
 
-bool VictimChoice::enough() {
+bool VictimChoice::is_enough() {
   if (std::ranges::any_of(needs_, [](std::int64_t need) { return need > 0; })) return false;
   if (problem_->test == nullptr) return true;
   steps_left_ -= kStepsOfTest;
@@ -127,11 +128,11 @@ bool VictimChoice::enough() {
 // cheaper than the best set so far.
 bool VictimChoice::could_win(std::uint32_t more) {
   cost_.levels.clear();
-  cost_.lost = least_lost_ * more;
+  cost_.lost_work = least_lost_work_ * more;
   for (const std::uint32_t i : chosen_) {
     const VictimProblem::Candidate& one = problem_->candidates[i];
     add_lowest(cost_, one.level, one.level.tasks);
-    cost_.lost += one.lost;
+    cost_.lost_work += one.lost_work;
   }
   if (more > 0) add_lowest(cost_, problem_->candidates[order_.front()].level, more);
   return best_ ? cost_ < best_->cost : to_beat_ == nullptr || cost_ < *to_beat_;
@@ -139,7 +140,7 @@ bool VictimChoice::could_win(std::uint32_t more) {
 
 // Returns a lower bound on how many of the first `end` candidates in order_ must be added to meet
 // the remaining needs. Returns nullopt if all of them together are not enough.
-std::optional<std::uint32_t> VictimChoice::fewest_more(std::size_t end) const {
+std::optional<std::uint32_t> VictimChoice::min_additional(std::size_t end) const {
   std::int64_t fewest = 0;
   for (std::size_t n = 0; n < needs_.size(); ++n) {
     if (needs_[n] <= 0) continue;
@@ -152,14 +153,14 @@ std::optional<std::uint32_t> VictimChoice::fewest_more(std::size_t end) const {
 
 // Records the chosen set, minus its unnecessary victims, as the best set if it is cheaper. The
 // chosen set must meet all needs, and is restored before this returns.
-void VictimChoice::keep_without_spares() {
+void VictimChoice::record_minimal_set() {
   const std::vector<std::uint32_t> whole = chosen_;
   std::vector<std::uint32_t> spared;
   for (auto at = chosen_.begin(); at != chosen_.end();) {
     const std::uint32_t candidate = *at;
     at = chosen_.erase(at);
     count(candidate, -1);
-    if (enough()) {
+    if (is_enough()) {
       spared.push_back(candidate);
     } else {
       count(candidate, 1);
@@ -172,17 +173,17 @@ void VictimChoice::keep_without_spares() {
 }
 
 void VictimChoice::choose_greedily() {
-  bool found = enough();
+  bool found = is_enough();
   for (auto next = order_.begin(); !found && next != order_.end(); ++next) {
     if (count(*next, 1)) {
       chosen_.push_back(*next);
-      found = enough();
+      found = is_enough();
     } else {
       count(*next, -1);
     }
   }
   std::reverse(chosen_.begin(), chosen_.end());
-  if (found) keep_without_spares();
+  if (found) record_minimal_set();
   for (const std::uint32_t candidate : chosen_) count(candidate, -1);
   chosen_.clear();
 }
@@ -196,10 +197,10 @@ void VictimChoice::branch(std::size_t end) {
   for (std::size_t i = forced ? end - 1 : 0; i < end && steps_left_-- > 0; ++i) {
     const bool allowed = count(order_[i], 1);
     chosen_.push_back(order_[i]);
-    const std::optional<std::uint32_t> more = allowed ? fewest_more(i) : std::nullopt;
+    const std::optional<std::uint32_t> more = allowed ? min_additional(i) : std::nullopt;
     if (more && could_win(*more)) {
-      if (enough()) {
-        keep_without_spares();
+      if (is_enough()) {
+        record_minimal_set();
       } else if (chosen_.size() < kBranchDepthMax) {
         branch(i);
       }
@@ -220,7 +221,7 @@ std::optional<VictimChoice::Victims> VictimChoice::choose(const VictimProblem& p
   executor_tasks_.clear();
   for (const auto& executor : problem.executors) executor_tasks_.push_back(executor.tasks);
   sort_candidates();
-  const std::optional<std::uint32_t> fewest = fewest_more(order_.size());
+  const std::optional<std::uint32_t> fewest = min_additional(order_.size());
   if (!fewest || !could_win(*fewest)) return std::nullopt;
   choose_greedily();
   steps_left_ = steps;

@@ -41,7 +41,7 @@ struct VictimLevel {
 struct VictimCost {
   // The victims grouped into distinct levels, the most costly level first.
   std::vector<VictimLevel> levels;
-  Int128 lost = 0;
+  Int128 lost_work = 0;
 
   friend bool operator<(const VictimCost& a, const VictimCost& b);
 };
@@ -80,7 +80,7 @@ struct VictimProblem {
   // A possible victim: a single task, or a group of tasks that must be preempted together.
   struct Candidate {
     VictimLevel level;
-    Int128 lost = 0;
+    Int128 lost_work = 0;
     Effect effect;
     std::uint32_t executor = kNoExecutor;
   };
@@ -127,10 +127,10 @@ class VictimChoice {
   // Applies the candidate's effect if `sign` is 1, or undoes it if `sign` is -1. Returns false if
   // an allowance is exceeded.
   bool count(std::uint32_t candidate, std::int64_t sign);
-  [[nodiscard]] bool enough();
+  [[nodiscard]] bool is_enough();
   [[nodiscard]] bool could_win(std::uint32_t more);
-  [[nodiscard]] std::optional<std::uint32_t> fewest_more(std::size_t end) const;
-  void keep_without_spares();
+  [[nodiscard]] std::optional<std::uint32_t> min_additional(std::size_t end) const;
+  void record_minimal_set();
   void choose_greedily();
   void branch(std::size_t end);
 
@@ -145,7 +145,7 @@ class VictimChoice {
   std::vector<std::int64_t> sums_;
   // For each prefix of order_ and each need, the most that a single candidate can free.
   std::vector<std::int64_t> largest_;
-  Int128 least_lost_ = 0;
+  Int128 least_lost_work_ = 0;
   // The set of candidates that is being tried, in reverse order of order_. The next three fields
   // hold what remains of the needs, allowances and executors' tasks with this set.
   std::vector<std::uint32_t> chosen_;

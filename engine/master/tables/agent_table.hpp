@@ -64,9 +64,10 @@ struct AgentRecord {
   // The agent's planned downtime. It is set only while `accounted` is true.
   Unavailability unavailability;
   // The total size of the payloads of the agent's tasks and executors.
-  std::uint64_t described_bytes = 0;
-  bool reached = false;  // True if the agent is counted in LostAgents::reached.
-  bool sparing = false;  // True if the alarm for the end of a drain delay is set for this agent.
+  std::uint64_t payload_bytes = 0;
+  bool counted_reachable = false;  // True if the agent is counted in LostAgents::reachable_count.
+  bool drain_delay_armed =
+      false;  // True if the alarm for the end of a drain delay is set for this agent.
   // The time at which the drain began. It is valid only while `draining` is true.
   Time draining_since = {};
 

@@ -33,9 +33,9 @@ struct LostAgents {
   using Doubt [[deprecated("use Suspect")]] = Suspect;
   // The suspect agents, which are not in the queue yet. It is used only if
   // MasterOptions::handover_grace is set.
-  std::map<AgentId, Suspect> doubts;
+  std::map<AgentId, Suspect> suspects;
   // The number of registered agents that are neither suspect nor in the queue.
-  std::uint32_t reached = 0;
+  std::uint32_t reachable_count = 0;
 };
 
 }  // namespace meseta

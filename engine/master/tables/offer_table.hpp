@@ -40,10 +40,10 @@ struct OfferRecord {
   // The priority of the shape. It is valid only if `copies` is not 0 or `kept` is true.
   Priority priority = kNoPriority;
   // True if preemption freed these resources for the demand. It is valid only if `copies` is not 0.
-  bool held = false;
+  bool from_preemption = false;
   // True if the offer holds the resources of an ended service task for its replacement. `priority`
   // is then that task's priority.
-  bool kept = false;
+  bool for_replacement = false;
 };
 
 class OfferTable {
@@ -62,42 +62,42 @@ class OfferTable {
   // fields of the record.
   Number add() {
     CHECK(next_ != kNoSlot);
-    if (next_ % kPage == 0) add_page();
-    pages_.back()->live |= std::uint64_t{1} << (next_ % kPage);
+    if (next_ % kPageSize == 0) add_page();
+    pages_.back()->live |= std::uint64_t{1} << (next_ % kPageSize);
     ++size_;
     return next_++;
   }
   void release(Number number) {
-    const std::size_t index = number / kPage - first_page_;
+    const std::size_t index = number / kPageSize - first_page_;
     Page& page = *pages_[index];
-    const std::uint64_t bit = std::uint64_t{1} << (number % kPage);
+    const std::uint64_t bit = std::uint64_t{1} << (number % kPageSize);
     CHECK((page.live & bit) != 0);
     page.live &= ~bit;
-    Resources& resources = page.records[number % kPage].resources;
+    Resources& resources = page.records[number % kPageSize].resources;
     if (!resources.simple()) resources = {};
     --size_;
     // Keep the page that the next offer will go into, even if it is empty.
-    if (page.live == 0 && next_ / kPage != number / kPage) drop_page(index);
+    if (page.live == 0 && next_ / kPageSize != number / kPageSize) drop_page(index);
   }
 
   // Returns the offer's number, or kNoSlot if the offer is from another epoch, has been removed, or
   // was never made.
   [[nodiscard]] Number find(OfferId id) const {
     if (id.epoch != epoch_.value || id.number >= next_) return kNoSlot;
-    const Number page = id.number / kPage;
+    const Number page = id.number / kPageSize;
     if (page < first_page_ || !pages_[page - first_page_]) return kNoSlot;
     const std::uint64_t live = pages_[page - first_page_]->live;
-    return ((live >> (id.number % kPage)) & 1U) != 0 ? id.number : kNoSlot;
+    return ((live >> (id.number % kPageSize)) & 1U) != 0 ? id.number : kNoSlot;
   }
   [[nodiscard]] OfferId id(Number number) const { return {epoch_.value, number}; }
 
   // Returns the record of an offer, which must be in the table. The reference is valid until the
   // offer is released.
   OfferRecord& operator[](Number number) {
-    return pages_[(number / kPage) - first_page_]->records[number % kPage];
+    return pages_[(number / kPageSize) - first_page_]->records[number % kPageSize];
   }
   const OfferRecord& operator[](Number number) const {
-    return pages_[(number / kPage) - first_page_]->records[number % kPage];
+    return pages_[(number / kPageSize) - first_page_]->records[number % kPageSize];
   }
 
   // Returns the number of the oldest offer in the table, or kNoSlot if the table is empty.
@@ -105,13 +105,13 @@ class OfferTable {
   [[nodiscard]] std::size_t size() const { return size_; }
 
   // Returns a new value for OfferRecord::mark that no offer currently has.
-  std::uint32_t fresh_mark() { return ++marks_ == 0 ? ++marks_ : marks_; }
+  std::uint32_t fresh_mark() { return ++last_mark_ == 0 ? ++last_mark_ : last_mark_; }
 
  private:
-  static constexpr Number kPage = 64;
+  static constexpr Number kPageSize = 64;
   struct Page {
     std::uint64_t live = 0;  // One bit per record, which is set while the record holds an offer.
-    std::array<OfferRecord, kPage> records;
+    std::array<OfferRecord, kPageSize> records;
   };
 
   void add_page();
@@ -121,11 +121,11 @@ class OfferTable {
   Number next_ = 0;
   std::uint32_t first_page_ = 0;  // The page number of pages_[0].
   // The number of entries at the front of pages_ whose pages have been freed.
-  std::size_t leading_ = 0;
+  std::size_t leading_freed_ = 0;
   std::vector<std::unique_ptr<Page>> pages_;
-  std::vector<std::unique_ptr<Page>> spare_;
+  std::vector<std::unique_ptr<Page>> spare_pages_;
   std::size_t size_ = 0;
-  std::uint32_t marks_ = 0;
+  std::uint32_t last_mark_ = 0;
 };
 
 }  // namespace meseta

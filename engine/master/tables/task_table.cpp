@@ -16,8 +16,8 @@ Slot TaskTable::find(Slot framework, const Text& name) const {
 Slot TaskTable::make(TaskRecord record) {
   const SlotIndex::Tag tag = tag_of(record.framework, record.name);
   CHECK(find(record.framework, record.name) == kNoSlot);
-  if (++generations_ == 0) ++generations_;
-  record.generation = generations_;
+  if (++last_generation_ == 0) ++last_generation_;
+  record.generation = last_generation_;
   const Slot slot = slots_.make(std::move(record));
   index_.insert(tag, slot);
   return slot;

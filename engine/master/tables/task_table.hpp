@@ -43,7 +43,7 @@ struct alignas(64) TaskRecord {
   // task.
   bool seen = false;
   // True if the task was missing when its agent reregistered, and must not be launched again.
-  bool missed = false;
+  bool missing_at_reregister = false;
 
   // Returns the state that the framework was last told. `state` can be newer, if the update for it
   // has not been forwarded yet.
@@ -96,7 +96,7 @@ class TaskTable {
 
   Slots<TaskRecord> slots_;
   // The generation that was assigned to the most recently added task. Free slots have generation 0.
-  std::uint32_t generations_ = 0;
+  std::uint32_t last_generation_ = 0;
   SlotIndex index_;
 };
 

@@ -112,7 +112,7 @@ std::string excerpt(const element& value) {
 std::string syntax_error(std::string_view text, const char* message) {
   const auto error = find_json_fault(text);
   if (!error || error->kind == JsonFault::Kind::Limit) return message;
-  return error->place() + (may_have_secret(text) ? message : error->what);
+  return error->prefix() + (may_have_secret(text) ? message : error->what);
 }
 
 std::string names_of(const google::protobuf::EnumDescriptor& type) {

@@ -44,7 +44,7 @@ Duration usual_latency_max(const Distribution& latency) {
 Limits limits_of_framework(const PolicySpec& policy, const FrameworkSpec& framework) {
   const std::string& role = framework.role;
   Limits limits;
-  for (const TeamTerms& team : policy.teams) {
+  for (const TeamSettings& team : policy.teams) {
     if (!team.has_framework(framework.principal, "")) continue;
     for (const auto& [name, amount] : team.limits) limits.set(name, amount);
   }

@@ -44,7 +44,7 @@ struct PolicySpec {
   RateLimits rate_limits;
   Acls acls;
   PreemptionOptions preemption = {};
-  std::vector<TeamTerms> teams = {};
+  std::vector<TeamSettings> teams = {};
 
   friend bool operator==(const PolicySpec&, const PolicySpec&) = default;
   template <class Self, class V>

@@ -103,8 +103,8 @@ struct ClusterAbilities {
   }
 };
 
-// LimitedTeam says which frameworks count toward a team's resource limit, as TeamTerms does in the
-// engine. It uses plain strings because it is passed between threads.
+// LimitedTeam says which frameworks count toward a team's resource limit, as TeamSettings does in
+// the engine. It uses plain strings because it is passed between threads.
 struct LimitedTeam {
   std::string name;
   std::vector<std::string> principals;

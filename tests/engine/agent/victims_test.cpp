@@ -137,7 +137,7 @@ TEST_F(AgentVictims, AnExecutorThatIgnoresTheKillIsShutDownAndThenKilled) {
   preempt("a");
   stage_.advance(kGrace);
   EXPECT_TRUE(stage_.wants().empty());
-  stage_.advance(agent::kVictimPatience);
+  stage_.advance(agent::kVictimExtraGrace);
   EXPECT_EQ(stage_.said<ShutdownExecutor>().size(), 1U);
   EXPECT_EQ(stage_.count(Want::Verb::Kill), 0U);
   stage_.advance(AgentOptions().executor_shutdown_grace);
@@ -153,7 +153,7 @@ TEST_F(AgentVictims, AnExecutorStaysForItsOtherTasks) {
   stage_.advance(hours(1));
   EXPECT_TRUE(stage_.said<ShutdownExecutor>().empty());
   preempt("b");
-  stage_.advance(kGrace + agent::kVictimPatience);
+  stage_.advance(kGrace + agent::kVictimExtraGrace);
   EXPECT_FALSE(stage_.said<ShutdownExecutor>().empty());
 }
 
@@ -189,7 +189,7 @@ TEST_F(AgentVictims, RoomGrowsOldOnlyUnderAMaster) {
   stage_.advance(hours(1));
   EXPECT_EQ(reported(), "a room;");
   EXPECT_EQ(reported(), "a room;");
-  stage_.advance(agent::PastVictims::kRoomSpan + seconds(1));
+  stage_.advance(agent::PastVictims::kFreedLifetime + seconds(1));
   EXPECT_EQ(reported(), "");
 }
 
@@ -203,7 +203,7 @@ TEST_F(AgentVictims, TheLatestOfAnAwayGroupIsKeptLongerEvenIfItEndsFirst) {
   run_and_preempt("c", "cache");
   stage_.advance(hours(1));
   EXPECT_EQ(reported(), "b;c;");
-  stage_.advance(agent::PastVictims::kGroupSpan);
+  stage_.advance(agent::PastVictims::kGroupLifetime);
   EXPECT_EQ(reported(), "");
 }
 

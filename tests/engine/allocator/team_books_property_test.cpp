@@ -73,7 +73,7 @@ class Cluster : Allocation {
         expected += team.reserved_in(total_);
         for (const Grant& one : offers[n]) count(one.framework.number, one.resources);
         for (const Grant& one : tasks[n]) count(one.framework.number, one.resources);
-        for (const Hold& one : Allocator::Rooms(allocator).holds(agent_id(n)))
+        for (const Hold& one : Allocator::PreemptionAccess(allocator).holds(agent_id(n)))
           count(one.client + 1, one.wanted);
       }
       RC_ASSERT(to_string(team.consumed) == to_string(expected));
@@ -92,7 +92,7 @@ class Cluster : Allocation {
   }
 
   void set_limit(bool limited) {
-    TeamTerms team{.name = Text("ann"), .principals = {Text("ann")}, .namespaces = {role_}};
+    TeamSettings team{.name = Text("ann"), .principals = {Text("ann")}, .namespaces = {role_}};
     if (limited) team.limits = {{KnownName::Cpus, Quantity::whole(1000)}};
     allocator.set_teams({&team, 1}, now);
   }
@@ -115,7 +115,7 @@ class Cluster : Allocation {
   void hold(std::uint32_t framework) {
     const RoleDemand demand = demand_for({copies(1000, "cpus:100")}, "shop");
     RC_ASSERT(allocator.set_demand(framework_id(framework), demand, matchers_).has_value());
-    Allocator::Rooms rooms(allocator);
+    Allocator::PreemptionAccess rooms(allocator);
     const AgentId agent = new_agent();
     rooms.hold(rooms.shapes(framework_id(framework), role_).at(0), agent,
                resources("cpus:100") + reserved_by("ann") + reserved_by("bob"), now + seconds(5));

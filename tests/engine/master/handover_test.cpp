@@ -32,10 +32,10 @@ TEST(Handover, GoesAtOnceToAFitterStandbyOnly) {
   Handover handover(kTimeout);
   const std::vector<MasterFitness> fit(1);
   EXPECT_EQ(handover.decide({.can_write = false}, 0, fit, {}), Reason::CannotWrite);
-  EXPECT_EQ(handover.decide({.certificate_ended = true}, 0, fit, {}), Reason::CertificateEnded);
+  EXPECT_EQ(handover.decide({.certificate_expired = true}, 0, fit, {}), Reason::CertificateEnded);
   EXPECT_EQ(handover.decide({.can_write = false}, 0, {}, {}), std::nullopt);
-  EXPECT_EQ(first_term({.certificate_ended = true}, {.certificate_ended = true}), kNever);
-  EXPECT_EQ(first_term({.certificate_ended = true}, {.can_write = false}), kNever);
+  EXPECT_EQ(first_term({.certificate_expired = true}, {.certificate_expired = true}), kNever);
+  EXPECT_EQ(first_term({.certificate_expired = true}, {.can_write = false}), kNever);
 }
 
 TEST(Handover, NeedsAStandbyThatReachesTheLostAgents) {
@@ -43,7 +43,7 @@ TEST(Handover, NeedsAStandbyThatReachesTheLostAgents) {
   EXPECT_EQ(first_term({.agents = 0}, {.agents = 6}), 10);
   EXPECT_EQ(first_term({.agents = 5}, {.agents = 5}), kNever);
   EXPECT_EQ(first_term({.agents = 0}, {.agents = 5}), kNever);
-  EXPECT_EQ(first_term({}, {.certificate_ended = true, .agents = 10}), kNever);
+  EXPECT_EQ(first_term({}, {.certificate_expired = true, .agents = 10}), kNever);
 }
 
 TEST(Handover, WaitsWhileAgentsComeBack) {
@@ -73,8 +73,8 @@ TEST(Handover, NeverGoesBothWaysAndOneOfThreeAlwaysStands) {
       ASSERT_TRUE(first_term(a, b) == kNever || first_term(b, a) == kNever);
       for (const MasterFitness& c : all) {
         const MasterFitness three[] = {a, b, c};
-        ASSERT_FALSE(Handover::defers(a, three) && Handover::defers(b, three) &&
-                     Handover::defers(c, three));
+        ASSERT_FALSE(Handover::should_defer(a, three) && Handover::should_defer(b, three) &&
+                     Handover::should_defer(c, three));
       }
     }
   }

@@ -9,7 +9,7 @@
 namespace meseta::preemption_rounds_test {
 namespace {
 
-using Obstacle = PreemptionObstacle;
+using Obstacle = PreemptionWaitReason;
 
 constexpr SessionId kBatch = kFramework;
 constexpr SessionId kUrgent = kOther;
@@ -160,7 +160,7 @@ TEST_F(PreemptionRounds, NothingEndsAndNothingIsLentUnlessItIsOn) {
   run(kBatch, "a", "cpus:4");
   urge(1, "cpus:2");
   EXPECT_EQ(after(), "");
-  EXPECT_EQ(outlook().obstacle, Obstacle::Off);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::Off);
   m->say(kOperator, UpdateQuotas{1, {{Text("urgent"), cpus(1), {}, true}}});
   EXPECT_THAT(m->said<OperatorReply>().at(0).error.str(), testing::HasSubstr("--preemption"));
 }
@@ -170,12 +170,12 @@ TEST_F(PreemptionRounds, APriorityCountsUpToTheHighestOfItsRole) {
   run(kBatch, "a", "cpus:4", {.priority = 20});
   urge(1, "cpus:2");
   EXPECT_EQ(after(), "");
-  EXPECT_EQ(outlook().asked, 10);
+  EXPECT_EQ(outlook().requested, 10);
   EXPECT_EQ(outlook().priority, 0);
   set_quota({.role = Text("batch"), .priority_max = 5});
   set_quota({.role = Text("urgent"), .priority_max = 5});
   EXPECT_EQ(after(), "");
-  EXPECT_EQ(outlook().obstacle, Obstacle::NoLowerPriority);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::NoLowerPriority);
   set_quota({.role = Text("batch")});
   EXPECT_EQ(after(), "kill a; ");
 }
@@ -294,7 +294,7 @@ TEST_F(PreemptionRounds, RoomThatIsDeclinedDelaysTheNextPreemption) {
   run(kBatch, "b", "cpus:4");
   urge(1, "cpus:4");
   EXPECT_EQ(after(), "");
-  EXPECT_EQ(outlook().obstacle, Obstacle::RoomUnused);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::RoomUnused);
   EXPECT_EQ(after(seconds(1)), "kill b; ");
 }
 
@@ -304,11 +304,11 @@ TEST_F(PreemptionRounds, HoldsAreLimitedAndAWaitingDemandSetsNoAlarm) {
   run(kBatch, "ab", "cpus:2");
   urge(1, "cpus:5");
   EXPECT_EQ(after(seconds(5)), "");
-  EXPECT_EQ(outlook().obstacle, Obstacle::TooLittle);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::TooLittle);
   EXPECT_FALSE(m->armed(master::AlarmKind::Preemption));
   urge(2, "cpus:2");
   EXPECT_EQ(after(), "kill b; ");
-  EXPECT_EQ(outlook().obstacle, Obstacle::TooManyHolds);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::TooManyHolds);
 }
 
 TEST_F(PreemptionRounds, HopelessShapesDoNotKeepALowerPriorityOut) {
@@ -328,12 +328,12 @@ TEST_F(PreemptionRounds, NothingEndsForAShapeThatWouldNotBeOfferedOrHasRoom) {
   run(kBatch, "a", "cpus:2");
   urge(1, "cpus:3");
   EXPECT_EQ(after(), "");
-  EXPECT_EQ(outlook().obstacle, Obstacle::NeverOffered);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::NeverOffered);
   urge(1, "cpus:2");
   after();
   m->say(kUrgent, Decline{{offer.id}, hours(1)});
   EXPECT_EQ(after(), "");
-  EXPECT_EQ(outlook().obstacle, Obstacle::HasRoom);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::HasRoom);
 }
 
 TEST_F(PreemptionRounds, AtItsLimitARoleEndsOnlyItsOwnTasksAndWaitsForThem) {
@@ -342,7 +342,7 @@ TEST_F(PreemptionRounds, AtItsLimitARoleEndsOnlyItsOwnTasksAndWaitsForThem) {
   run(kBatch, "b", "cpus:1");
   urge(2, "cpus:1");
   EXPECT_EQ(after(), "kill a; ");
-  EXPECT_EQ(outlook().obstacle, Obstacle::Limit);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::Limit);
   end("a");
   EXPECT_EQ(after(), "urgent gets cpus:1; ");
 }
@@ -352,7 +352,7 @@ TEST_F(PreemptionRounds, NoRoleFallsBelowItsGuarantee) {
   run(kBatch, "abcd", "cpus:1");
   ask(kUrgent, {copies(2, "cpus:1")});
   EXPECT_EQ(after(), "kill d; ");
-  EXPECT_EQ(outlook().obstacle, Obstacle::Guarantee);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::Guarantee);
   EXPECT_EQ(outlook().name, Text("batch"));
 }
 
@@ -427,7 +427,7 @@ TEST_F(PreemptionRounds, ATaskIsAwayUntilAnotherRunsEvenAfterAFailover) {
   join(kUrgent, "urgent");
   urge(1, "cpus:1");
   EXPECT_EQ(after(), "");
-  EXPECT_EQ(outlook().obstacle, Obstacle::AwayLimit);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::AwayLimit);
   m->admit_agent(kSecondAgent, agent_info("cpus:0.5"));
   run(kBatch, "f", "cpus:0.5", limited);
   EXPECT_EQ(after(), "kill a; ");
@@ -531,7 +531,7 @@ TEST_F(PreemptionRounds, ANewMasterWaitsForItsAgentsForABoundedTime) {
   join(kUrgent, "urgent");
   urge(1, "cpus:2");
   EXPECT_EQ(after(seconds(119)), "");
-  EXPECT_EQ(outlook().obstacle, Obstacle::Recovering);
+  EXPECT_EQ(outlook().wait_reason, Obstacle::Recovering);
   EXPECT_EQ(after(seconds(2)), "kill a; ");
 }
 

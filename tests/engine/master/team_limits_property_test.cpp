@@ -206,7 +206,8 @@ class LimitedCluster {
   }
 
   std::mt19937 random_;
-  TeamTerms team_{.name = Text("ann"), .principals = {Text("ann")}, .namespaces = {Text("shop")}};
+  TeamSettings team_{
+      .name = Text("ann"), .principals = {Text("ann")}, .namespaces = {Text("shop")}};
   std::unique_ptr<MasterHarness> m_;
   std::vector<Record> records_;
   std::array<Machine, kAgents> machines_;

@@ -56,7 +56,7 @@ VictimProblem some_problem(const EitherSet& test) {
       problem.executors.push_back({below(4) / 3, some_effect(problem)});
     if (one.executor != VictimProblem::kNoExecutor)
       problem.executors[one.executor].tasks += one.level.tasks;
-    one.lost = below(20);
+    one.lost_work = below(20);
     problem.candidates.push_back(one);
   }
   if (below(3) == 1) problem.test = &test;

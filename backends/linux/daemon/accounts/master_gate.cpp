@@ -210,7 +210,7 @@ void MasterGate::changed(const Accounts& before) {
 // Sends the current teams to the master and returns true. Returns false if the teams have not
 // changed since they were last sent.
 bool MasterGate::send_teams() {
-  std::vector<TeamTerms> teams = team_terms(keeper_.accounts());
+  std::vector<TeamSettings> teams = team_terms(keeper_.accounts());
   if (teams == sent_teams_) return false;
   sent_teams_ = teams;
   options_.reactor.loop().post(options_.node, UpdateTeams{std::move(teams)},

@@ -66,7 +66,7 @@ class MasterGate final : public Gate {
   MasterUpkeep upkeep_;
   CallParts parts_;
   TicketReader tickets_;
-  std::vector<TeamTerms> sent_teams_;
+  std::vector<TeamSettings> sent_teams_;
 };
 
 }  // namespace meseta::accounts

@@ -18,7 +18,7 @@ constexpr std::int64_t kDeferredTimeoutsMax = 4;
 
 MasterFitness fitness_in(const CandidateReport& report) {
   return {.can_write = report.can_write,
-          .certificate_ended = report.certificate_ended,
+          .certificate_expired = report.certificate_ended,
           .agents = report.reached};
 }
 
@@ -104,7 +104,7 @@ void MasterCandidate::consider_handover(const CandidateReport& own) {
 // Returns true if this master should let a fitter master lead first. It defers only for a limited
 // time, because the other master may never manage to become the leader.
 bool MasterCandidate::defers() {
-  if (!Handover::defers(fitness_in(own()), standbys())) return false;
+  if (!Handover::should_defer(fitness_in(own()), standbys())) return false;
   if (!defers_since_) defers_since_ = lease_clock();
   return lease_clock() - *defers_since_ < options_.timeout * kDeferredTimeoutsMax;
 }

@@ -19,7 +19,7 @@ void write_preemption_metrics(const Master& master, MetricWriter& out) {
   if (!master.leading()) return;
   const Allocator& allocator = *master.allocator();
   out.add({"allocator/holds", "allocator_holds", "Tasks for which capacity is being freed."}, {},
-          Allocator::Rooms::holds_of(allocator).count);
+          Allocator::PreemptionAccess::holds_of(allocator).count);
   constexpr Metric kEnded{"allocator/holds/{outcome}", "allocator_holds_ended_total",
                           "Holds that have ended since the election."};
   out.add(kEnded, {"granted"}, allocator.stats().holds_granted);

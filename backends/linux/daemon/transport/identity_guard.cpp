@@ -75,10 +75,10 @@ bool IdentityGuard::admits_now(Claim claim) {
 IdentityClaims::Verdict IdentityGuard::judge(const Claim& claim) {
   const Time now = reactor_.clock().now();
   const auto holder = session_of(claim.identity);
-  const IdentityClaims::Verdict verdict = claims_->judge(claim, holder != nullptr, now);
+  const IdentityClaims::Verdict verdict = claims_->decide(claim, holder != nullptr, now);
   if (verdict == IdentityClaims::Verdict::Ping) {
     holder->challenge(
-        [this, identity = claim.identity, now] { claims_->note_answer(identity, now); });
+        [this, identity = claim.identity, now] { claims_->record_answer(identity, now); });
   }
   return verdict;
 }

@@ -29,7 +29,8 @@ PreemptionAnswer::PreemptionAnswer(const Master& leader, const View& view,
   const bool expected = leader.options().preemption.enabled || lends();
   for (const ShapeOutlook& one : leader.outlook(client.framework, client.role, now)) {
     if (one.held + one.waiting == 0 || (!shape.empty() && one.shape->name != shape)) continue;
-    if ((expected || one.asked > 0) && ++waiting_ <= kShapesMax) shapes_.push_back(explained(one));
+    if ((expected || one.requested > 0) && ++waiting_ <= kShapesMax)
+      shapes_.push_back(explained(one));
   }
 }
 
@@ -67,7 +68,7 @@ PreemptionAnswer::Shape PreemptionAnswer::explained(const ShapeOutlook& outlook)
                   (outlook.held > 0 ? std::to_string(outlook.waiting) + " more" : name) +
                   " because " + why.text;
   }
-  shape.text += capped_text(outlook.asked, outlook.priority, client_.role);
+  shape.text += capped_text(outlook.requested, outlook.priority, client_.role);
   return shape;
 }
 
@@ -116,30 +117,30 @@ std::string PreemptionAnswer::group_text(const Text& group) const {
 Explanation PreemptionAnswer::obstacle_of(const ShapeOutlook& outlook) const {
   const bool named = view_.quota(outlook.name) != nullptr && view_.sees_role(outlook.name);
   const std::string role = named ? "role '" + outlook.name.str() + "'" : "a role";
-  switch (outlook.obstacle) {
-    case PreemptionObstacle::Off:
+  switch (outlook.wait_reason) {
+    case PreemptionWaitReason::Off:
       return {"off", "preemption is off; start the masters with --preemption"};
-    case PreemptionObstacle::Recovering:
+    case PreemptionWaitReason::Recovering:
       return {"recovering", "the new leader is waiting for its agents, for at most another " +
                                 seconds_until(outlook.until, now_)};
-    case PreemptionObstacle::RoomUnused:
+    case PreemptionWaitReason::RoomUnused:
       return {"room_unused",
               "the framework has not used the capacity that was freed for it; it must accept such "
               "offers, and gets another chance in " +
                   seconds_until(outlook.until, now_)};
-    case PreemptionObstacle::TooManyHolds:
+    case PreemptionWaitReason::TooManyHolds:
       return {"too_many_holds", "the master already holds capacity for " +
                                     counted(master_.options().preemption.holds_max, "task") +
                                     "; wait until their victims have ended"};
-    case PreemptionObstacle::NeverOffered:
+    case PreemptionWaitReason::NeverOffered:
       return {"never_offered", outlook.shape->resources.revocable().empty()
                                    ? "it exceeds --max-offer; ask for less, or raise that limit"
                                    : "it needs revocable resources; ask for ordinary ones"};
-    case PreemptionObstacle::HasRoom:
+    case PreemptionWaitReason::HasRoom:
       return {"has_room",
               "it fits on an agent that the framework has declined or was just offered; wait, or "
               "call REVIVE"};
-    case PreemptionObstacle::NoLowerPriority:
+    case PreemptionWaitReason::NoLowerPriority:
       return {"no_lower_priority",
               std::string("no task has a lower priority") +
                   (!lends() ? ""
@@ -147,31 +148,31 @@ Explanation PreemptionAnswer::obstacle_of(const ShapeOutlook& outlook) const {
                        ? ", and loans are taken back only for demand within the guarantee"
                        : " or uses a loan") +
                   "; wait, or raise its priority"};
-    case PreemptionObstacle::NoAgent:
+    case PreemptionWaitReason::NoAgent:
       return {"no_agent",
               "the tasks that it may preempt run only on agents that it cannot use; check its "
               "constraints, or raise its priority"};
-    case PreemptionObstacle::TooLittle:
+    case PreemptionWaitReason::TooLittle:
       return {"too_little",
               "the tasks that it may preempt would not free enough capacity on any agent; ask for "
               "less, or raise its priority"};
-    case PreemptionObstacle::Headroom:
+    case PreemptionWaitReason::Headroom:
       return {"held_for_quota",
               "the freed capacity would be kept for the guarantees of other roles; lend or lower "
               "those guarantees"};
-    case PreemptionObstacle::Limit:
+    case PreemptionWaitReason::Limit:
       return {"quota_limit",
               role + " would exceed its limit; raise the limit, or stop some of the role's tasks"};
-    case PreemptionObstacle::TeamLimit:
+    case PreemptionWaitReason::TeamLimit:
       return {"team_limit",
               "its team would exceed its limit; raise the limit, or stop some of the team's tasks"};
-    case PreemptionObstacle::Guarantee:
+    case PreemptionWaitReason::Guarantee:
       return {"guarantee", role + " would fall below its guarantee; wait, or lower the guarantee"};
-    case PreemptionObstacle::AwayLimit:
+    case PreemptionWaitReason::AwayLimit:
       return {"away_limit", "too many tasks of " + group_text(outlook.name) +
                                 " would be down at once; wait until they run again, raise their "
                                 "away_max, or lower their at_least"};
-    case PreemptionObstacle::None:
+    case PreemptionWaitReason::None:
       break;
   }
   return {"searching", "the search for victims has not ended yet"};
@@ -194,7 +195,7 @@ std::string PreemptionAnswer::text_without_demand() const {
 std::string PreemptionAnswer::text() const {
   std::string text;
   if (lacks_room() && !makes_room() &&
-      !Allocator::Rooms::holds_of(*master_.allocator()).collected.empty()) {
+      !Allocator::PreemptionAccess::holds_of(*master_.allocator()).collected.empty()) {
     text = ". Some unused resources are held for other demands, for which tasks were preempted";
   }
   if (!client_.on_demand && client_.own.empty()) return text + text_without_demand();
@@ -213,7 +214,8 @@ void PreemptionAnswer::write(JsonWriter& json) const {
     json.key("name").text(outlook.shape->name.view());
     json.key("sentence").text(shape.text.substr(2) + ".");
     json.key("priority").fixed(outlook.priority, 0);
-    if (outlook.asked > outlook.priority) json.key("priority_asked").fixed(outlook.asked, 0);
+    if (outlook.requested > outlook.priority)
+      json.key("priority_asked").fixed(outlook.requested, 0);
     json.key("waiting").number(outlook.waiting);
     if (outlook.waiting > 0) json.key("obstacle").text(shape.obstacle);
     json.key("held").number(outlook.held);

@@ -199,7 +199,7 @@ class MachineSimulation {
       if (there != computers_.end() && there->session == number) {
         session.heard_at = now_;
         if (const auto pinged_at = std::exchange(session.pinged_at, std::nullopt))
-          claims_.note_answer(principal_of(session.agent), *pinged_at);
+          claims_.record_answer(principal_of(session.agent), *pinged_at);
       } else if ((there != computers_.end() && session.pinged_at) ||
                  now_ - session.heard_at >= kGiveUp) {
         close(number);
@@ -224,7 +224,7 @@ class MachineSimulation {
       return;
     }
     const IdentityClaims::Claim claim = claim_of(one);
-    const Verdict verdict = claims_.judge(claim, holders_.contains(one.agent), now_);
+    const Verdict verdict = claims_.decide(claim, holders_.contains(one.agent), now_);
     if (verdict == Verdict::Ping) sessions_.at(holders_[one.agent]).pinged_at = now_;
     if (verdict == Verdict::Ping || verdict == Verdict::Wait) return;
     one.claims_since.reset();
