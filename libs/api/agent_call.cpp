@@ -14,15 +14,15 @@ namespace meseta::api {
 
 namespace {
 
-using ToAgent = mesos::v1::agent::Call;
+using WireAgentCall = mesos::v1::agent::Call;
 using AgentCallType = AgentCall::Type;
 
 constexpr int kSignalMax = 64;
 
 // Returns the name of the field that holds the arguments of `call`, which is the call's type in
 // lower case.
-std::string own_part(const ToAgent& call) {
-  std::string name = ToAgent::Type_Name(call.type());
+std::string arguments_field(const WireAgentCall& call) {
+  std::string name = WireAgentCall::Type_Name(call.type());
   for (char& c : name) c = static_cast<char>(std::tolower(c));
   return name;
 }
@@ -38,7 +38,7 @@ Result<AgentCall> container_call(AgentCallType type, const Part& part) {
 // Fails if `task` asks for a feature that a nested container does not support. A nested container
 // is only another process in its parent's container.
 Result<void> check_nested(const mesos::v1::TaskInfo& task) {
-  ToAgent::LaunchContainer launch;
+  WireAgentCall::LaunchContainer launch;
   *launch.mutable_command() = task.command();
   *launch.mutable_container() = task.container();
   *launch.mutable_limits() = task.limits();
@@ -57,7 +57,7 @@ Result<AgentCall> launch_call(AgentCallType type, const Part& part) {
   task.mutable_agent_id()->set_value("");
   *task.mutable_command() = part.command();
   if (part.has_container()) *task.mutable_container() = part.container();
-  if constexpr (std::is_same_v<Part, ToAgent::LaunchContainer>) {
+  if constexpr (std::is_same_v<Part, WireAgentCall::LaunchContainer>) {
     if (!nested && part.resources().empty())
       return refuse("resources: missing; a standalone container needs resources");
     *task.mutable_resources() = part.resources();
@@ -83,7 +83,7 @@ Result<AgentCall> launch_call(AgentCallType type, const Part& part) {
         "container.linux_info.share_cgroups: false in a session or in a container that is nested "
         "twice; expected true");
   }
-  if (const auto met = check_nested(task); !met) call->unsupported = met.error().message;
+  if (const auto met = check_nested(task); !met) call->unsupported_reason = met.error().message;
   return call;
 }
 
@@ -98,40 +98,41 @@ Result<AgentCall> kill_call(const Part& part) {
   return call;
 }
 
-Result<AgentCall> only_nested(Result<AgentCall> call) {
+Result<AgentCall> require_nested(Result<AgentCall> call) {
   if (!call) return call;
   if (call->container.size() == 1) return refuse("container_id.parent: missing");
-  call->older_form = true;
+  call->legacy_nested = true;
   return call;
 }
 
 // Translates a call that refers to one container. Field names in errors are relative to the call's
 // own field, such as `launch_container`.
-Result<AgentCall> call_on_container(const ToAgent& from) {
+Result<AgentCall> call_on_container(const WireAgentCall& from) {
   switch (from.type()) {
-    case ToAgent::LAUNCH_CONTAINER:
+    case WireAgentCall::LAUNCH_CONTAINER:
       return launch_call(AgentCallType::Launch, from.launch_container());
-    case ToAgent::LAUNCH_NESTED_CONTAINER:
-      return only_nested(launch_call(AgentCallType::Launch, from.launch_nested_container()));
-    case ToAgent::LAUNCH_NESTED_CONTAINER_SESSION:
-      return only_nested(
+    case WireAgentCall::LAUNCH_NESTED_CONTAINER:
+      return require_nested(launch_call(AgentCallType::Launch, from.launch_nested_container()));
+    case WireAgentCall::LAUNCH_NESTED_CONTAINER_SESSION:
+      return require_nested(
           launch_call(AgentCallType::LaunchSession, from.launch_nested_container_session()));
-    case ToAgent::WAIT_CONTAINER:
+    case WireAgentCall::WAIT_CONTAINER:
       return container_call(AgentCallType::Wait, from.wait_container());
-    case ToAgent::WAIT_NESTED_CONTAINER:
-      return only_nested(container_call(AgentCallType::Wait, from.wait_nested_container()));
-    case ToAgent::KILL_CONTAINER:
+    case WireAgentCall::WAIT_NESTED_CONTAINER:
+      return require_nested(container_call(AgentCallType::Wait, from.wait_nested_container()));
+    case WireAgentCall::KILL_CONTAINER:
       return kill_call(from.kill_container());
-    case ToAgent::KILL_NESTED_CONTAINER:
-      return only_nested(kill_call(from.kill_nested_container()));
-    case ToAgent::REMOVE_CONTAINER:
+    case WireAgentCall::KILL_NESTED_CONTAINER:
+      return require_nested(kill_call(from.kill_nested_container()));
+    case WireAgentCall::REMOVE_CONTAINER:
       return container_call(AgentCallType::Remove, from.remove_container());
-    case ToAgent::REMOVE_NESTED_CONTAINER:
-      return only_nested(container_call(AgentCallType::Remove, from.remove_nested_container()));
-    case ToAgent::ATTACH_CONTAINER_OUTPUT:
+    case WireAgentCall::REMOVE_NESTED_CONTAINER:
+      return require_nested(container_call(AgentCallType::Remove, from.remove_nested_container()));
+    case WireAgentCall::ATTACH_CONTAINER_OUTPUT:
       return container_call(AgentCallType::AttachOutput, from.attach_container_output());
-    case ToAgent::ATTACH_CONTAINER_INPUT:
-      if (from.attach_container_input().type() != ToAgent::AttachContainerInput::CONTAINER_ID) {
+    case WireAgentCall::ATTACH_CONTAINER_INPUT:
+      if (from.attach_container_input().type() !=
+          WireAgentCall::AttachContainerInput::CONTAINER_ID) {
         return refuse("type: expected CONTAINER_ID in the first record");
       }
       return container_call(AgentCallType::AttachInput, from.attach_container_input());
@@ -161,36 +162,36 @@ std::string path_text(const ContainerPath& path) {
 }
 
 Result<AgentCall> read_agent_call(std::string_view body, Encoding encoding) {
-  ToAgent from;
+  WireAgentCall from;
   TRY(parse(body, encoding, from));
   switch (from.type()) {
-    case ToAgent::UNKNOWN:
+    case WireAgentCall::UNKNOWN:
       return refuse("type: missing or unknown; expected an agent call, such as GET_STATE");
-    case ToAgent::GET_STATE:
+    case WireAgentCall::GET_STATE:
       return AgentCall{.type = AgentCallType::GetState};
-    case ToAgent::GET_FRAMEWORKS:
+    case WireAgentCall::GET_FRAMEWORKS:
       return AgentCall{.type = AgentCallType::GetFrameworks};
-    case ToAgent::GET_EXECUTORS:
+    case WireAgentCall::GET_EXECUTORS:
       return AgentCall{.type = AgentCallType::GetExecutors};
-    case ToAgent::GET_TASKS:
+    case WireAgentCall::GET_TASKS:
       return AgentCall{.type = AgentCallType::GetTasks};
-    case ToAgent::GET_OPERATIONS:
+    case WireAgentCall::GET_OPERATIONS:
       return AgentCall{.type = AgentCallType::GetOperations};
-    case ToAgent::GET_AGENT:
+    case WireAgentCall::GET_AGENT:
       return AgentCall{.type = AgentCallType::GetAgent};
-    case ToAgent::GET_RESOURCE_PROVIDERS:
+    case WireAgentCall::GET_RESOURCE_PROVIDERS:
       return AgentCall{.type = AgentCallType::GetResourceProviders};
-    case ToAgent::GET_CONTAINERS:
+    case WireAgentCall::GET_CONTAINERS:
       return AgentCall{.type = AgentCallType::GetContainers,
                        .show_nested = from.get_containers().show_nested(),
                        .show_standalone = from.get_containers().show_standalone()};
-    case ToAgent::ADD_RESOURCE_PROVIDER_CONFIG:
-    case ToAgent::UPDATE_RESOURCE_PROVIDER_CONFIG:
-    case ToAgent::REMOVE_RESOURCE_PROVIDER_CONFIG:
-    case ToAgent::MARK_RESOURCE_PROVIDER_GONE:
-      return AgentCall{.unsupported = "Meseta has no resource providers"};
-    case ToAgent::PRUNE_IMAGES:
-      return AgentCall{.unsupported =
+    case WireAgentCall::ADD_RESOURCE_PROVIDER_CONFIG:
+    case WireAgentCall::UPDATE_RESOURCE_PROVIDER_CONFIG:
+    case WireAgentCall::REMOVE_RESOURCE_PROVIDER_CONFIG:
+    case WireAgentCall::MARK_RESOURCE_PROVIDER_GONE:
+      return AgentCall{.unsupported_reason = "Meseta has no resource providers"};
+    case WireAgentCall::PRUNE_IMAGES:
+      return AgentCall{.unsupported_reason =
                            "The agent removes unused image layers automatically when its disk "
                            "fills up; see --gc-disk-headroom"};
     default:
@@ -198,27 +199,27 @@ Result<AgentCall> read_agent_call(std::string_view body, Encoding encoding) {
   }
   auto call = call_on_container(from);
   if (call) return call;
-  return refuse(own_part(from) + "." + call.error().message);
+  return refuse(arguments_field(from) + "." + call.error().message);
 }
 
 // In protobuf, the type number of an agent call is also the number of some master call, but the two
 // calls never use the same field. So we check whether the agent call's field is present.
 bool is_only_for_agents(std::string_view body, Encoding encoding) {
-  ToAgent from;
+  WireAgentCall from;
   static_cast<void>(parse(body, encoding, from));
   if (mesos::v1::master::Call::Type_descriptor()->FindValueByName(
-          ToAgent::Type_Name(from.type())) != nullptr)
+          WireAgentCall::Type_Name(from.type())) != nullptr)
     return false;
   if (encoding == Encoding::Json) return true;
-  const auto* const part = ToAgent::descriptor()->FindFieldByName(own_part(from));
-  return part != nullptr && ToAgent::GetReflection()->HasField(from, part);
+  const auto* const part = WireAgentCall::descriptor()->FindFieldByName(arguments_field(from));
+  return part != nullptr && WireAgentCall::GetReflection()->HasField(from, part);
 }
 
 Result<ProcessIo> read_input_record(std::string_view record, Encoding encoding) {
-  ToAgent from;
+  WireAgentCall from;
   TRY(parse(record, encoding, from));
-  if (from.type() != ToAgent::ATTACH_CONTAINER_INPUT ||
-      from.attach_container_input().type() != ToAgent::AttachContainerInput::PROCESS_IO) {
+  if (from.type() != WireAgentCall::ATTACH_CONTAINER_INPUT ||
+      from.attach_container_input().type() != WireAgentCall::AttachContainerInput::PROCESS_IO) {
     return refuse("type: expected ATTACH_CONTAINER_INPUT with PROCESS_IO after the first record");
   }
   auto io = process_io(from.attach_container_input().process_io());

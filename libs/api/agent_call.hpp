@@ -41,10 +41,10 @@ struct AgentCall {
   };
   Type type = Type::Other;
   // The reason why the agent cannot serve this call. Empty if the call is supported.
-  std::string unsupported;
+  std::string unsupported_reason;
   // The container that the call refers to. Empty if the call is not about a single container.
   ContainerPath container;
-  bool older_form = false;  // True if the client used one of the older *_NESTED_CONTAINER calls.
+  bool legacy_nested = false;  // True if the client used one of the older *_NESTED_CONTAINER calls.
   // For a launch, the command, user, resources and container settings, in the form of a task.
   Ref<TaskInfo> launch;
   int signal = SIGKILL;

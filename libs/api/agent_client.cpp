@@ -19,8 +19,8 @@ std::string session_call(const ContainerPath& container, const SessionCommand& c
   write(container, *session.mutable_container_id());
   mesos::v1::CommandInfo& to = *session.mutable_command();
   to.set_shell(false);
-  to.set_value(command.words.front());
-  for (const std::string& word : command.words) to.add_arguments(word);
+  to.set_value(command.argv.front());
+  for (const std::string& word : command.argv) to.add_arguments(word);
   if (!command.user.empty()) to.set_user(command.user);
   if (command.terminal) {
     session.mutable_container()->set_type(mesos::v1::ContainerInfo::MESOS);

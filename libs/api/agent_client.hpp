@@ -7,7 +7,7 @@
 namespace meseta::api {
 
 struct SessionCommand {
-  std::vector<std::string> words;  // The program and its arguments.
+  std::vector<std::string> argv;  // The program and its arguments.
   // The user to run the command as. If empty, the parent container's user is used.
   std::string user;
   std::optional<WindowSize> terminal;

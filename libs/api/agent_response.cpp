@@ -12,16 +12,16 @@ namespace meseta::api {
 
 namespace {
 
-using FromAgent = mesos::v1::agent::Response;
+using WireAgentResponse = mesos::v1::agent::Response;
 
-void write_contents(const AgentContents& from, FromAgent::GetFrameworks& to) {
+void write_contents(const AgentContents& from, WireAgentResponse::GetFrameworks& to) {
   for (const auto& [id, framework] : from.frameworks) {
     auto& entry = framework.completed ? *to.add_completed_frameworks() : *to.add_frameworks();
     describe(framework.id, *framework.info, *entry.mutable_framework_info());
   }
 }
 
-void write_contents(const AgentContents& from, FromAgent::GetExecutors& to) {
+void write_contents(const AgentContents& from, WireAgentResponse::GetExecutors& to) {
   for (const auto& [id, executor] : from.executors) {
     auto& entry = executor.completed ? *to.add_completed_executors() : *to.add_executors();
     mesos::v1::ExecutorInfo& info = *entry.mutable_executor_info();
@@ -37,7 +37,7 @@ void write_contents(const AgentContents& from, FromAgent::GetExecutors& to) {
   }
 }
 
-void write_contents(const AgentContents& from, FromAgent::GetTasks& to) {
+void write_contents(const AgentContents& from, WireAgentResponse::GetTasks& to) {
   for (const auto& [task, user, completed, changes] : from.tasks) {
     mesos::v1::Task& entry = completed                 ? *to.add_completed_tasks()
                              : is_terminal(task.state) ? *to.add_terminated_tasks()
@@ -54,7 +54,7 @@ void write_contents(const AgentContents& from, FromAgent::GetTasks& to) {
 
 // The `info` of each operation has only the id, because the agent keeps the result of an operation
 // but not the request.
-void write_contents(const AgentContents& from, FromAgent::GetOperations& to) {
+void write_contents(const AgentContents& from, WireAgentResponse::GetOperations& to) {
   for (const OperationStatus& status : from.operations) {
     mesos::v1::Operation& entry = *to.add_operations();
     if (status.framework.valid()) {
@@ -74,50 +74,50 @@ void write_contents(const AgentContents& from, FromAgent::GetOperations& to) {
 }  // namespace
 
 std::string agent_response(AgentCall::Type type, const AgentContents& contents, Encoding encoding) {
-  FromAgent to;
+  WireAgentResponse to;
   switch (type) {
     case AgentCall::Type::GetState:
-      to.set_type(FromAgent::GET_STATE);
+      to.set_type(WireAgentResponse::GET_STATE);
       write_contents(contents, *to.mutable_get_state()->mutable_get_tasks());
       write_contents(contents, *to.mutable_get_state()->mutable_get_executors());
       write_contents(contents, *to.mutable_get_state()->mutable_get_frameworks());
       break;
     case AgentCall::Type::GetFrameworks:
-      to.set_type(FromAgent::GET_FRAMEWORKS);
+      to.set_type(WireAgentResponse::GET_FRAMEWORKS);
       write_contents(contents, *to.mutable_get_frameworks());
       break;
     case AgentCall::Type::GetExecutors:
-      to.set_type(FromAgent::GET_EXECUTORS);
+      to.set_type(WireAgentResponse::GET_EXECUTORS);
       write_contents(contents, *to.mutable_get_executors());
       break;
     case AgentCall::Type::GetTasks:
-      to.set_type(FromAgent::GET_TASKS);
+      to.set_type(WireAgentResponse::GET_TASKS);
       write_contents(contents, *to.mutable_get_tasks());
       break;
     case AgentCall::Type::GetOperations:
-      to.set_type(FromAgent::GET_OPERATIONS);
+      to.set_type(WireAgentResponse::GET_OPERATIONS);
       write_contents(contents, *to.mutable_get_operations());
       break;
     case AgentCall::Type::GetAgent:
-      to.set_type(FromAgent::GET_AGENT);
+      to.set_type(WireAgentResponse::GET_AGENT);
       describe(contents.id, *contents.info, contents.resources,
                *to.mutable_get_agent()->mutable_agent_info());
       if (contents.drain)
         describe(*contents.drain, *to.mutable_get_agent()->mutable_drain_config());
       break;
     case AgentCall::Type::GetResourceProviders:
-      to.set_type(FromAgent::GET_RESOURCE_PROVIDERS);
+      to.set_type(WireAgentResponse::GET_RESOURCE_PROVIDERS);
       to.mutable_get_resource_providers();
       break;
     default:
       break;
   }
-  return serialize_for_readers(to, encoding);
+  return serialize_strict(to, encoding);
 }
 
 std::string containers_response(const std::vector<ContainerEntry>& containers, Encoding encoding) {
-  FromAgent response;
-  response.set_type(FromAgent::GET_CONTAINERS);
+  WireAgentResponse response;
+  response.set_type(WireAgentResponse::GET_CONTAINERS);
   auto& all = *response.mutable_get_containers();
   for (const ContainerEntry& from : containers) {
     auto& to = *all.add_containers();
@@ -134,7 +134,7 @@ std::string containers_response(const std::vector<ContainerEntry>& containers, E
     if (!from_json(from.statistics, *to.mutable_resource_statistics()))
       to.clear_resource_statistics();
   }
-  return serialize_for_readers(response, encoding);
+  return serialize_strict(response, encoding);
 }
 
 }  // namespace meseta::api

@@ -9,8 +9,12 @@ namespace {
 
 namespace wire = mesos::v1;
 
-const wire::CommandInfo& run_by(const wire::CheckInfo& check) { return check.command().command(); }
-const wire::CommandInfo& run_by(const wire::HealthCheck& check) { return check.command(); }
+const wire::CommandInfo& check_command_of(const wire::CheckInfo& check) {
+  return check.command().command();
+}
+const wire::CommandInfo& check_command_of(const wire::HealthCheck& check) {
+  return check.command();
+}
 
 template <class Info>
 std::optional<Check> check_in(const Info& from) {
@@ -18,7 +22,7 @@ std::optional<Check> check_in(const Info& from) {
   if (!kind) return std::nullopt;
   Check check{.kind = *kind};
   if (*kind == CheckKind::Command) {
-    check.command = command_from(run_by(from));
+    check.command = command_from(check_command_of(from));
     return check;
   }
   const std::uint32_t port = *kind == CheckKind::Http ? from.http().port() : from.tcp().port();

@@ -119,7 +119,7 @@ void write_client_task(const ClientTask& task, mesos::v1::TaskInfo& to) {
   if (task.gpus > 0) add_scalar(to, "gpus", task.gpus);
 }
 
-void fill_in(mesos::v1::TaskInfo& task, const ClientTask& defaults) {
+void apply_defaults(mesos::v1::TaskInfo& task, const ClientTask& defaults) {
   if (!task.has_task_id()) {
     task.mutable_task_id()->set_value(task.has_name() ? task.name() : defaults.name);
   }
@@ -139,7 +139,7 @@ bool is_docker(const mesos::v1::ContainerInfo& container) {
   return container.has_type() && container.type() == mesos::v1::ContainerInfo::DOCKER;
 }
 
-Result<DescribedTask> described(const mesos::v1::TaskInfo& task) {
+Result<DescribedTask> describe_task(const mesos::v1::TaskInfo& task) {
   auto all = task.resources();
   all.MergeFrom(task.executor().resources());
   auto resources = api::resources(all);
@@ -185,7 +185,7 @@ std::optional<std::string> DescribedTask::info_for(const Resources& offered) con
   const Resources needed = with_paths_of_offer(resources, offered);
   if (offered.contains(needed)) return info;
   const Resources volumes = needed.persistent_volumes();
-  if (!amounts || !offered.contains(volumes)) return std::nullopt;
+  if (!amounts_only || !offered.contains(volumes)) return std::nullopt;
   const Quantities rest = (needed - volumes).quantities();
   const auto usable = [](const Resource& one) {
     return one.kind == ValueKind::Scalar && one.divisible() && !one.revocable;
@@ -216,13 +216,13 @@ std::optional<std::string> DescribedTask::info_for_copy(const Resources& copy) c
 Result<DescribedTask> describe(const ClientTask& task) {
   mesos::v1::TaskInfo info;
   write_client_task(task, info);
-  auto made = described(info);
-  TRY(made);
-  made->amounts = true;
+  auto description = describe_task(info);
+  TRY(description);
+  description->amounts_only = true;
   Resources created;
   for (const ClientTask::Persistent& one : task.persistent) created.add(one.volume);
-  made->shape = with_paths_of_offer(made->resources, created);
-  return made;
+  description->shape = with_paths_of_offer(description->resources, created);
+  return description;
 }
 
 Result<DescribedTask> read_task(std::string_view json, const ClientTask& defaults) {
@@ -234,9 +234,9 @@ Result<DescribedTask> read_task(std::string_view json, const ClientTask& default
   if (!task.has_command() && !task.has_executor()) {
     return refuse("the task has neither a command nor an executor: expected one of them");
   }
-  fill_in(task, defaults);
+  apply_defaults(task, defaults);
   TRY(check_required(task));
-  return described(task);
+  return describe_task(task);
 }
 
 }  // namespace meseta::api

@@ -54,7 +54,7 @@ struct DescribedTask {
   bool docker = false;  // True if the task runs in a Docker container.
   // True if only the amounts in `resources` matter, so that the task can use reserved as well as
   // unreserved resources.
-  bool amounts = false;
+  bool amounts_only = false;
   bool has_executor = false;
   std::optional<Priority> priority;
   // `resources` in the form in which they appear in offers. Empty if the task uses a persistent

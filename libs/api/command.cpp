@@ -82,9 +82,10 @@ Command command_from(const mesos::v1::CommandInfo& from) {
     if (command.argv.front() != from.value()) command.program = from.value();
   }
   command.shell = from.shell();
-  command.by_image = !from.shell() && from.value().empty();
-  if (!from.value().empty()) command.words.push_back(from.value());
-  command.words.insert(command.words.end(), from.arguments().begin(), from.arguments().end());
+  command.uses_image_command = !from.shell() && from.value().empty();
+  if (!from.value().empty()) command.entrypoint_args.push_back(from.value());
+  command.entrypoint_args.insert(command.entrypoint_args.end(), from.arguments().begin(),
+                                 from.arguments().end());
   command.secrets = secrets_in(from);
   for (const auto& variable : from.environment().variables()) {
     if (variable.has_value() && !command.secrets.contains(variable.name()))
@@ -117,7 +118,7 @@ ExecutorTitle executor_title(const TaskInfo& task) {
   }
   mesos::v1::TaskInfo info;
   static_cast<void>(info.ParsePartialFromString(task.payload.str()));
-  if (has_secret_commands(info)) erase_words(*info.mutable_command());
+  if (has_secret_commands(info)) erase_command_line(*info.mutable_command());
   const std::string name = task.name.str();
   return {"Command Executor (Task: " + name + ") (Command: " + short_text(info.command()) + ")",
           name};

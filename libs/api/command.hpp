@@ -31,9 +31,10 @@ struct Command {
   std::string program;            // The file to execute. Empty if that file is argv[0].
   // The arguments for an image's entrypoint: CommandInfo.value, if it is set, followed by all of
   // CommandInfo.arguments.
-  std::vector<std::string> words;
-  bool shell = false;     // True if a shell runs CommandInfo.value.
-  bool by_image = false;  // True if CommandInfo has no value, so that the image's own program runs.
+  std::vector<std::string> entrypoint_args;
+  bool shell = false;  // True if a shell runs CommandInfo.value.
+  bool uses_image_command =
+      false;  // True if CommandInfo has no value, so that the image's own program runs.
   // The environment variables as `NAME=value`, in their original order.
   std::vector<std::string> environment;
   std::vector<File> files;

@@ -136,26 +136,27 @@ void read_networks(const mesos::v1::ContainerInfo& from, Container& to) {
 void read_docker(const mesos::v1::ContainerInfo& from, Container& to) {
   using Docker = mesos::v1::ContainerInfo::DockerInfo;
   const Docker& docker = from.docker();
-  Container::Docker& its = to.docker;
+  Container::Docker& settings = to.docker;
   if (to.type == Container::Type::Docker || to.image.empty()) {
     to.image = docker.image();
     to.appc = false;
-    its.force_pull = docker.force_pull_image();
+    settings.force_pull = docker.force_pull_image();
   } else if (!docker.image().empty() && docker.image() != to.image) {
-    to.impossible = "container.docker.image: differs from container.mesos.image; give one of them";
+    to.problem = "container.docker.image: differs from container.mesos.image; give one of them";
   }
-  its.privileged = docker.privileged();
-  its.network = Docker::Network_Name(docker.network());
-  std::transform(its.network.begin(), its.network.end(), its.network.begin(), to_lower);
+  settings.privileged = docker.privileged();
+  settings.network = Docker::Network_Name(docker.network());
+  std::transform(settings.network.begin(), settings.network.end(), settings.network.begin(),
+                 to_lower);
   if (docker.network() == Docker::USER) {
-    its.network = from.network_infos_size() == 1 ? from.network_infos(0).name() : "";
+    settings.network = from.network_infos_size() == 1 ? from.network_infos(0).name() : "";
   }
-  for (const auto& port : docker.port_mappings()) its.ports.push_back(mapped_port(port));
+  for (const auto& port : docker.port_mappings()) settings.ports.push_back(mapped_port(port));
   for (const auto& network : from.network_infos()) {
-    for (const auto& port : network.port_mappings()) its.ports.push_back(mapped_port(port));
+    for (const auto& port : network.port_mappings()) settings.ports.push_back(mapped_port(port));
   }
   for (const auto& parameter : docker.parameters()) {
-    its.parameters.emplace_back(parameter.key(), parameter.value());
+    settings.parameters.emplace_back(parameter.key(), parameter.value());
   }
 }
 
@@ -219,11 +220,11 @@ void read_container_label(const std::string& key, const std::string& value, Cont
   if (key == kPidsLimitLabel) {
     const char* const end = value.data() + value.size();
     const auto [rest, error] = std::from_chars(value.data(), end, to.processes_max);
-    if (error != std::errc() || rest != end) to.impossible = key + ": expected a number";
+    if (error != std::errc() || rest != end) to.problem = key + ": expected a number";
   }
   if (key == kSysctlLabel) {
     const std::size_t equals = value.find('=');
-    if (equals == std::string::npos) to.impossible = key + ": expected NAME=VALUE";
+    if (equals == std::string::npos) to.problem = key + ": expected NAME=VALUE";
     to.sysctls.emplace_back(value.substr(0, equals), value.substr(equals + 1));
   }
   if (key != kTmpfsLabel) return;
@@ -249,7 +250,7 @@ Text with_confined_label(const Text& payload) {
 // Returns `payload` without kNoNewPrivilegesUri, the URI that makes older agents refuse the task. A
 // confined task does not need that URI, because agents of every release prevent it from gaining
 // privileges.
-Text without_uri_of_privileges(const Text& payload) {
+Text without_privileges_uri(const Text& payload) {
   mesos::v1::TaskInfo info;
   if (payload.view().find(kNoNewPrivilegesUri) == std::string_view::npos ||
       !info.ParsePartialFromString(payload.str()) || !info.has_command())
@@ -263,7 +264,7 @@ Text without_uri_of_privileges(const Text& payload) {
 }  // namespace
 
 void confine(TaskInfo& task) {
-  task.payload = with_confined_label<mesos::v1::TaskInfo>(without_uri_of_privileges(task.payload));
+  task.payload = with_confined_label<mesos::v1::TaskInfo>(without_privileges_uri(task.payload));
 }
 
 void confine(ExecutorInfo& executor) {

@@ -131,7 +131,7 @@ struct Container {
   // True if a NetworkInfo without a name maps a host port to a different container port.
   bool maps_ports = false;
   // The reason why no agent can create this container. Empty if there is no such reason.
-  std::string impossible;
+  std::string problem;
   // The limits up to which the task may exceed its requested CPUs and memory, in thousandths of a
   // CPU and of a megabyte. INT64_MAX means unlimited.
   std::optional<std::int64_t> cpus_max;

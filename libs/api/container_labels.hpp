@@ -23,7 +23,7 @@ inline constexpr const char* kCapabilityLabel = "meseta.capability";
 inline constexpr const char* kDataFolderLabel = "meseta.data_folder";
 // If the value is `true`, a VOLUME that a Docker image declares is not mounted over a part of a
 // persistent volume or of a host path.
-inline constexpr const char* kLastingMountsLabel = "meseta.lasting_mounts";
+inline constexpr const char* kPersistentMountsLabel = "meseta.lasting_mounts";
 
 // The value of kExtraHostLabel is a line for the container's /etc/hosts, and the value of
 // kResolverLabel is a line for its /etc/resolv.conf. See service_names.hpp.

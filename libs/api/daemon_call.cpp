@@ -56,13 +56,13 @@ std::optional<Result<DaemonCall>> read_daemon_call(std::string_view body, Encodi
 std::string health_response(Encoding encoding) {
   CommonResponse response = common_response(CommonResponse::GET_HEALTH);
   response.mutable_get_health()->set_healthy(true);
-  return serialize_for_readers(response, encoding);
+  return serialize_strict(response, encoding);
 }
 
 std::string version_response(Encoding encoding) {
   CommonResponse response = common_response(CommonResponse::GET_VERSION);
   response.mutable_get_version()->mutable_version_info()->set_version(kMesosVersion);
-  return serialize_for_readers(response, encoding);
+  return serialize_strict(response, encoding);
 }
 
 std::string flags_response(const std::map<std::string, std::string>& flags, Encoding encoding) {
@@ -73,7 +73,7 @@ std::string flags_response(const std::map<std::string, std::string>& flags, Enco
     flag.set_name(name);
     flag.set_value(value);
   }
-  return serialize_for_readers(response, encoding);
+  return serialize_strict(response, encoding);
 }
 
 std::string metrics_response(std::string_view snapshot, Encoding encoding) {
@@ -84,13 +84,13 @@ std::string metrics_response(std::string_view snapshot, Encoding encoding) {
     metric.set_name(name);
     metric.set_value(value);
   }
-  return serialize_for_readers(response, encoding);
+  return serialize_strict(response, encoding);
 }
 
 std::string logging_level_response(std::uint32_t level, Encoding encoding) {
   CommonResponse response = common_response(CommonResponse::GET_LOGGING_LEVEL);
   response.mutable_get_logging_level()->set_level(level);
-  return serialize_for_readers(response, encoding);
+  return serialize_strict(response, encoding);
 }
 
 std::string list_files_response(const std::vector<FileEntry>& files, Encoding encoding) {
@@ -110,14 +110,14 @@ std::string list_files_response(const std::vector<FileEntry>& files, Encoding en
     to.set_uid(file.user);
     to.set_gid(file.group);
   }
-  return serialize_for_readers(response, encoding);
+  return serialize_strict(response, encoding);
 }
 
 std::string read_file_response(std::int64_t size, const std::string& data, Encoding encoding) {
   CommonResponse response = common_response(CommonResponse::READ_FILE);
   response.mutable_read_file()->set_size(static_cast<std::uint64_t>(size));
   response.mutable_read_file()->set_data(data);
-  return serialize_for_readers(response, encoding);
+  return serialize_strict(response, encoding);
 }
 
 }  // namespace meseta::api

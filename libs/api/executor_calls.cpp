@@ -22,7 +22,7 @@ constexpr double kTimestampMax = 4e9;
 // Returns the fields of `status` that the framework receives again when it reconciles the task, as
 // a serialized TaskStatus. This leaves out `data` and the fields that the engine stores in its own
 // form.
-Text lasting_fields(wire::TaskStatus status, const std::string& executor) {
+Text retained_fields(wire::TaskStatus status, const std::string& executor) {
   status.clear_task_id();
   status.clear_state();
   status.clear_data();
@@ -45,8 +45,8 @@ Time time_of(const wire::TaskStatus& status) {
 
 // Validates and translates a status update. `field` is the path of `status` within the call, for
 // error messages.
-Result<ExecutorUpdate> update(const wire::TaskStatus& status, const std::string& field,
-                              const WireExecutorCall& call) {
+Result<ExecutorUpdate> read_update(const wire::TaskStatus& status, const std::string& field,
+                                   const WireExecutorCall& call) {
   const std::string& executor = call.executor_id().value();
   const auto id = uuid(status.uuid());
   if (!id) return refuse(field + ".uuid: " + id.error().message);
@@ -72,7 +72,7 @@ Result<ExecutorUpdate> update(const wire::TaskStatus& status, const std::string&
       .message = Text(status.message()),
       .details = make_ref(StatusDetails{
           .data = Text(status.data()),
-          .known = lasting_fields(status, executor),
+          .known = retained_fields(status, executor),
           .said = *id,
           .healthy = status.has_healthy() ? std::optional(status.healthy()) : std::nullopt})};
 }
@@ -85,8 +85,8 @@ Result<SubscribeExecutor> subscription_of(const WireExecutorCall& call) {
   }
   for (const auto& unacknowledged : call.subscribe().unacknowledged_updates()) {
     const std::string index = std::to_string(read.updates.size());
-    auto one = update(unacknowledged.status(),
-                      "subscribe.unacknowledged_updates[" + index + "].status", call);
+    auto one = read_update(unacknowledged.status(),
+                           "subscribe.unacknowledged_updates[" + index + "].status", call);
     if (!one) return tl::unexpected(std::move(one.error()));
     read.updates.push_back(*std::move(one));
   }
@@ -106,7 +106,7 @@ Result<decltype(ExecutorCall::content)> content_of(const WireExecutorCall& call)
       return as_content(subscription_of(call));
     case WireExecutorCall::UPDATE:
       if (!call.has_update()) return refuse("update: missing");
-      return as_content(update(call.update().status(), "update.status", call));
+      return as_content(read_update(call.update().status(), "update.status", call));
     case WireExecutorCall::MESSAGE:
       if (!call.has_message()) return refuse("message: missing");
       return MessageToFramework{.data = Text(call.message().data())};

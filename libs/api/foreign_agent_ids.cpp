@@ -4,7 +4,7 @@
 
 namespace meseta::api {
 
-AgentId ForeignAgentIds::stand_in(std::string_view text) {
+AgentId ForeignAgentIds::placeholder(std::string_view text) {
   Digest digest;
   digest.fold_bytes(text.data(), text.size());
   return {.epoch = kEpochMax.value + 1 + static_cast<std::uint32_t>(digest.high() >> 36U),
@@ -12,7 +12,7 @@ AgentId ForeignAgentIds::stand_in(std::string_view text) {
 }
 
 void ForeignAgentIds::add(const std::string& text) {
-  const AgentId id = stand_in(text);
+  const AgentId id = placeholder(text);
   if (!texts_.try_emplace(id, text).second) return;
   order_.push_back(id);
   for (bytes_ += kEntryBytes + text.size(); bytes_ > kBytesMax; order_.pop_front()) {

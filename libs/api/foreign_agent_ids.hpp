@@ -21,8 +21,8 @@ class ForeignAgentIds {
   // The memory limit. When it is exceeded, the oldest ids are forgotten.
   static constexpr std::size_t kBytesMax = 4U << 20U;
 
-  [[nodiscard]] static AgentId stand_in(std::string_view text);
-  [[nodiscard]] static bool is_stand_in(AgentId id) { return id.epoch > kEpochMax.value; }
+  [[nodiscard]] static AgentId placeholder(std::string_view text);
+  [[nodiscard]] static bool is_placeholder(AgentId id) { return id.epoch > kEpochMax.value; }
 
   void add(const std::string& text);
   // Returns the original text for the placeholder `id`, or an empty string if the id is not known.

@@ -20,10 +20,10 @@ namespace {
 using WireCall = mesos::v1::scheduler::Call;
 using WireEvent = mesos::v1::scheduler::Event;
 
-constexpr const char* kMarkTask = "meseta-pacing-mark";
+constexpr const char* kMarkerTask = "meseta-pacing-mark";
 // The nonexistent agent that the marker call names. The id has the format of a real agent id,
 // because for other ids a master does not answer while any agent may still reregister.
-constexpr AgentId kMarkAgent{.epoch = 1, .number = UINT32_MAX};
+constexpr AgentId kMarkerAgent{.epoch = 1, .number = UINT32_MAX};
 // The maximum number of inverse offers that are remembered per agent.
 constexpr std::size_t kInverseOffersMax = 8;
 
@@ -37,12 +37,12 @@ double in_seconds(Duration span) { return seconds_of(Time{span.ns}); }
 
 // Converts an attribute. An attribute of type ranges or set keeps its name, but loses its value.
 Attribute attribute_of(const mesos::v1::Attribute& from) {
-  Attribute made{.name = Text(from.name()), .text = Text(from.text().value())};
+  Attribute attribute{.name = Text(from.name()), .text = Text(from.text().value())};
   if (const auto amount = quantity(from.scalar().value()); from.has_scalar() && amount) {
-    made.kind = AttributeKind::Scalar;
-    made.scalar = *amount;
+    attribute.kind = AttributeKind::Scalar;
+    attribute.scalar = *amount;
   }
-  return made;
+  return attribute;
 }
 
 Ref<AgentInfo> agent_of(const mesos::v1::Offer& from) {
@@ -135,22 +135,22 @@ class FrameworkCodec::Reader {
   }
 
   Message inverse_offers(const WireEvent::InverseOffers& from) {
-    InverseOffers made;
+    InverseOffers translated;
     for (const mesos::v1::InverseOffer& offer : from.inverse_offers()) {
       const mesos::v1::Unavailability& away = offer.unavailability();
-      made.offers.push_back(
+      translated.offers.push_back(
           {.id = remember(codec_.inverse_offers_, offer.id().value()),
            .agent = remember(codec_.agents_, offer.agent_id().value()),
            .unavailability = {{away.start().nanoseconds()}, {away.duration().nanoseconds()}},
            .drains = offer.drains()});
-      std::vector<OfferId>& latest = codec_.latest_inverse_[made.offers.back().agent];
+      std::vector<OfferId>& latest = codec_.latest_inverse_[translated.offers.back().agent];
       std::erase_if(latest, [&](OfferId id) {
-        return id == made.offers.back().id || !codec_.inverse_offers_.contains(id);
+        return id == translated.offers.back().id || !codec_.inverse_offers_.contains(id);
       });
-      latest.push_back(made.offers.back().id);
+      latest.push_back(translated.offers.back().id);
       if (latest.size() > kInverseOffersMax) codec_.inverse_offers_.erase(latest.front());
     }
-    return made;
+    return translated;
   }
 
   Message operation_update(const mesos::v1::OperationStatus& from) {
@@ -165,22 +165,23 @@ class FrameworkCodec::Reader {
   }
 
   Message offers(const WireEvent::Offers& from) {
-    Offers made;
+    Offers translated;
     for (const mesos::v1::Offer& offer : from.offers()) {
-      made.offers.push_back({.id = remember(codec_.offers_, offer.id().value()),
-                             .agent = remember(codec_.agents_, offer.agent_id().value()),
-                             .info = agent_of(offer),
-                             .role = Text(offer.allocation_info().role()),
-                             // Resources that cannot be parsed become empty, so the offer is
-                             // useless and gets declined.
-                             .resources = resources(offer.resources()).value_or(Resources()),
-                             .shape = Text(offer.shape())});
+      translated.offers.push_back({.id = remember(codec_.offers_, offer.id().value()),
+                                   .agent = remember(codec_.agents_, offer.agent_id().value()),
+                                   .info = agent_of(offer),
+                                   .role = Text(offer.allocation_info().role()),
+                                   // Resources that cannot be parsed become empty, so the offer is
+                                   // useless and gets declined.
+                                   .resources = resources(offer.resources()).value_or(Resources()),
+                                   .shape = Text(offer.shape())});
       if (!offer.has_unavailability()) continue;
-      made.offers.back().unavailability.start = {offer.unavailability().start().nanoseconds()};
-      made.offers.back().unavailability.duration = {
+      translated.offers.back().unavailability.start = {
+          offer.unavailability().start().nanoseconds()};
+      translated.offers.back().unavailability.duration = {
           offer.unavailability().duration().nanoseconds()};
     }
-    return made;
+    return translated;
   }
 
   Message update(const mesos::v1::TaskStatus& from) {
@@ -228,24 +229,24 @@ class FrameworkCodec::Writer {
     if (message.is<Ack>()) return acknowledge(message.as<Ack>());
     if (message.is<OperationAck>()) return acknowledge(message.as<OperationAck>());
     if (message.is<AcceptInverse>()) return accept(message.as<AcceptInverse>());
-    if (message.is<MessageToExecutor>()) return tell(message.as<MessageToExecutor>());
+    if (message.is<MessageToExecutor>()) return message_executor(message.as<MessageToExecutor>());
     if (message.is<Reconcile>()) return reconcile(message.as<Reconcile>());
     if (message.is<RequestOffers>()) {
       api::write(message.as<RequestOffers>().demand, *call_.mutable_request()->mutable_demand());
-      return typed(WireCall::REQUEST);
+      return set_type(WireCall::REQUEST);
     }
     if (message.is<DeclareServices>()) return declare(message.as<DeclareServices>());
     if (message.is<Revive>()) return with_roles(message.as<Revive>(), *call_.mutable_revive());
     if (message.is<Suppress>()) {
       return with_roles(message.as<Suppress>(), *call_.mutable_suppress());
     }
-    return message.is<Teardown>() && typed(WireCall::TEARDOWN);
+    return message.is<Teardown>() && set_type(WireCall::TEARDOWN);
   }
 
  private:
   using WireOperation = mesos::v1::Offer::Operation;
 
-  bool typed(WireCall::Type type) {
+  bool set_type(WireCall::Type type) {
     call_.set_type(type);
     return true;
   }
@@ -253,11 +254,11 @@ class FrameworkCodec::Writer {
   template <class From, class To>
   bool with_roles(const From& from, To& to) {
     for (const Text& role : from.roles) to.add_roles(role.str());
-    return typed(std::is_same_v<From, Revive> ? WireCall::REVIVE : WireCall::SUPPRESS);
+    return set_type(std::is_same_v<From, Revive> ? WireCall::REVIVE : WireCall::SUPPRESS);
   }
 
   template <class To>
-  void name_task(const Text& task, AgentId agent, To& to) const {
+  void set_task_ids(const Text& task, AgentId agent, To& to) const {
     to.mutable_task_id()->set_value(task.str());
     const auto known = codec_.agents_.find(agent);
     if (known != codec_.agents_.end()) to.mutable_agent_id()->set_value(known->second);
@@ -300,12 +301,12 @@ class FrameworkCodec::Writer {
     for (const Text& role : from.suppressed_roles) {
       call_.mutable_subscribe()->add_suppressed_roles(role.str());
     }
-    return typed(WireCall::SUBSCRIBE);
+    return set_type(WireCall::SUBSCRIBE);
   }
 
   void write_task(const TaskInfo& task, mesos::v1::TaskInfo& to) const {
     static_cast<void>(to.ParsePartialFromString(task.payload.str()));
-    name_task(task.name, task.agent, to);
+    set_task_ids(task.name, task.agent, to);
     if (!to.has_name()) to.set_name(task.name.str());
     write_priorities(task, to);
     if (!task.resources) return;
@@ -367,7 +368,7 @@ class FrameworkCodec::Writer {
     for (const Operation& operation : from.operations) {
       write_operation(operation, *call_.mutable_accept()->add_operations());
     }
-    return typed(WireCall::ACCEPT);
+    return set_type(WireCall::ACCEPT);
   }
 
   bool accept(const AcceptInverse& from) {
@@ -377,15 +378,15 @@ class FrameworkCodec::Writer {
       if (known) to.add_inverse_offer_ids()->set_value(known.mapped());
     }
     if (from.refuse) to.mutable_filters()->set_refuse_seconds(in_seconds(*from.refuse));
-    return to.inverse_offer_ids_size() > 0 && typed(WireCall::ACCEPT_INVERSE_OFFERS);
+    return to.inverse_offer_ids_size() > 0 && set_type(WireCall::ACCEPT_INVERSE_OFFERS);
   }
 
-  bool tell(const MessageToExecutor& from) {
+  bool message_executor(const MessageToExecutor& from) {
     auto& to = *call_.mutable_message();
     to.mutable_agent_id()->set_value(codec_.agent(from.agent));
     to.mutable_executor_id()->set_value(from.executor.str());
     to.set_data(from.data.str());
-    return !to.agent_id().value().empty() && typed(WireCall::MESSAGE);
+    return !to.agent_id().value().empty() && set_type(WireCall::MESSAGE);
   }
 
   bool declare(const DeclareServices& from) {
@@ -397,25 +398,25 @@ class FrameworkCodec::Writer {
       to.set_at_least(service.at_least);
       to.set_keeps_room(service.keeps_room);
     }
-    return typed(WireCall::REQUEST);
+    return set_type(WireCall::REQUEST);
   }
 
   bool decline(const Decline& from) {
     answer_offers(from, *call_.mutable_decline());
-    return typed(WireCall::DECLINE);
+    return set_type(WireCall::DECLINE);
   }
 
   bool kill(const Kill& from) {
-    name_task(from.task, from.agent, *call_.mutable_kill());
-    return typed(WireCall::KILL);
+    set_task_ids(from.task, from.agent, *call_.mutable_kill());
+    return set_type(WireCall::KILL);
   }
 
   bool acknowledge(const Ack& from) {
     const auto uuid = codec_.uuids_.extract(from.uuid);
     if (!uuid || !from.agent.valid()) return false;
-    name_task(from.task, from.agent, *call_.mutable_acknowledge());
+    set_task_ids(from.task, from.agent, *call_.mutable_acknowledge());
     call_.mutable_acknowledge()->set_uuid(uuid.mapped());
-    return typed(WireCall::ACKNOWLEDGE);
+    return set_type(WireCall::ACKNOWLEDGE);
   }
 
   bool acknowledge(const OperationAck& from) {
@@ -425,15 +426,15 @@ class FrameworkCodec::Writer {
     to.mutable_agent_id()->set_value(codec_.agent(from.agent));
     to.mutable_operation_id()->set_value(from.operation.str());
     to.set_uuid(uuid.mapped());
-    return typed(WireCall::ACKNOWLEDGE_OPERATION_STATUS);
+    return set_type(WireCall::ACKNOWLEDGE_OPERATION_STATUS);
   }
 
   bool reconcile(const Reconcile& from) {
     auto& to = *call_.mutable_reconcile();
     for (const Reconcile::Claim& claim : from.tasks) {
-      name_task(claim.task, claim.agent, *to.add_tasks());
+      set_task_ids(claim.task, claim.agent, *to.add_tasks());
     }
-    return typed(WireCall::RECONCILE);
+    return set_type(WireCall::RECONCILE);
   }
 
   FrameworkCodec& codec_;
@@ -457,29 +458,29 @@ std::string FrameworkCodec::write(const Body& message) {
     if (const auto agent = agents_.find(ack.agent); agent != agents_.end()) {
       const auto uuid = uuids_.extract(ack.uuid);
       if (!uuid) return "";
-      return write_usual_ack({.framework = framework_,
-                              .agent = agent->second,
-                              .task = ack.task.view(),
-                              .uuid = uuid.mapped()});
+      return write_ack_fast({.framework = framework_,
+                             .agent = agent->second,
+                             .task = ack.task.view(),
+                             .uuid = uuid.mapped()});
     }
   }
   ArenaMessage<WireCall> call;
   return Writer(*this, *call).write(message) ? serialize(*call, encoding_) : "";
 }
 
-std::string FrameworkCodec::write_mark() const {
+std::string FrameworkCodec::write_marker() const {
   WireCall call;
   call.set_type(WireCall::RECONCILE);
   call.mutable_framework_id()->set_value(framework_);
   auto& task = *call.mutable_reconcile()->add_tasks();
-  task.mutable_task_id()->set_value(kMarkTask);
-  task.mutable_agent_id()->set_value(to_string(kMarkAgent));
+  task.mutable_task_id()->set_value(kMarkerTask);
+  task.mutable_agent_id()->set_value(to_string(kMarkerAgent));
   return serialize(call, encoding_);
 }
 
-bool FrameworkCodec::answers_mark(const Message& message) {
+bool FrameworkCodec::answers_marker(const Message& message) {
   const auto* const update = std::get_if<UpdateForward>(&message);
-  return update != nullptr && update->status.task.view() == kMarkTask &&
+  return update != nullptr && update->status.task.view() == kMarkerTask &&
          !update->status.uuid.valid();
 }
 

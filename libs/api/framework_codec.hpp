@@ -59,8 +59,8 @@ class FrameworkCodec {
 
   // Returns a marker call, which has no effect, but which every master answers in order with the
   // other calls. The call is a RECONCILE for a task on an agent that does not exist.
-  [[nodiscard]] std::string write_mark() const;
-  [[nodiscard]] static bool answers_mark(const Message& message);
+  [[nodiscard]] std::string write_marker() const;
+  [[nodiscard]] static bool answers_marker(const Message& message);
 
  private:
   class Reader;

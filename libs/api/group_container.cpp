@@ -16,7 +16,7 @@ std::string as_folder(const std::string& path) {
 
 // Resolves the task's PARENT volumes. If such a volume refers to a path at which the executor has a
 // volume, it gets the source of the executor's volume.
-void reach_through(const std::vector<Container::Volume>& of_executor, Container& task) {
+void resolve_parent_volumes(const std::vector<Container::Volume>& of_executor, Container& task) {
   using From = Container::Volume::From;
   for (Container::Volume& volume : task.volumes) {
     if (volume.from != From::Parent) continue;
@@ -33,8 +33,8 @@ void reach_through(const std::vector<Container::Volume>& of_executor, Container&
     Container::Volume reached = *inner;
     if (length < path.size()) {
       if (reached.from != From::Host && reached.from != From::Parent) {
-        task.impossible = "container.volumes.source.sandbox_path: '" + volume.path +
-                          "': expected the executor's whole volume, '" + inner->target + "'";
+        task.problem = "container.volumes.source.sandbox_path: '" + volume.path +
+                       "': expected the executor's whole volume, '" + inner->target + "'";
       }
       reached.path += path.substr(length - 1, path.size() - length);
     }
@@ -45,7 +45,7 @@ void reach_through(const std::vector<Container::Volume>& of_executor, Container&
 }
 
 // Copies from `second` each setting that `first` does not have.
-void complete(const Container& second, Container& first) {
+void copy_missing_settings(const Container& second, Container& first) {
   if (first.image.empty() && !second.image.empty()) {
     first.type = second.type;
     first.image = second.image;
@@ -79,7 +79,7 @@ void complete(const Container& second, Container& first) {
   if (first.networks.empty()) first.networks = second.networks;
   first.maps_ports |= second.maps_ports;
   if (!first.terminal) first.terminal = second.terminal;
-  if (first.impossible.empty()) first.impossible = second.impossible;
+  if (first.problem.empty()) first.problem = second.problem;
 }
 
 }  // namespace
@@ -90,7 +90,7 @@ void inherit(const Container& executor, bool described, Container& task) {
   for (Container::Volume& volume : group.volumes) {
     if (volume.from == From::Sandbox) volume.from = From::Parent;
   }
-  reach_through(group.volumes, task);
+  resolve_parent_volumes(group.volumes, task);
   std::erase_if(group.volumes, [](const auto& volume) { return !volume.target.starts_with('/'); });
   // Tasks do not inherit the sharing of the agent's namespaces from their executor.
   group.share_pid_namespace = false;
@@ -98,7 +98,7 @@ void inherit(const Container& executor, bool described, Container& task) {
   const bool shares = !executor.networks.empty() && (!described || task.networks.empty());
   if (shares && !described) task.hostname.clear();
   if (!described) std::swap(group, task);
-  complete(group, task);
+  copy_missing_settings(group, task);
   task.shares_networks = shares;
   task.executor_hostname = executor.hostname;
 }

@@ -64,7 +64,7 @@ Message read_fields(const Text& payload, std::initializer_list<std::uint32_t> nu
 // Calls `visit(number, bytes)` for each length-delimited field, such as a string or a nested
 // message.
 template <class Visit>
-void for_each_long_field(std::string_view all, Visit visit) {
+void for_each_delimited_field(std::string_view all, Visit visit) {
   google::protobuf::io::CodedInputStream in(reinterpret_cast<const std::uint8_t*>(all.data()),
                                             static_cast<int>(all.size()));
   for (std::uint32_t tag = in.ReadTag(); tag != 0; tag = in.ReadTag()) {
@@ -143,11 +143,11 @@ JsonFields task_fields(const TaskInfo& task) {
 
 TaskNames task_names(const TaskInfo& task) {
   TaskNames names{.name = task.name.view()};
-  for_each_long_field(task.payload.view(), [&](int number, std::string_view bytes) {
+  for_each_delimited_field(task.payload.view(), [&](int number, std::string_view bytes) {
     if (number == wire::TaskInfo::kNameFieldNumber) names.name = bytes;
-    if (number == wire::TaskInfo::kHealthCheckFieldNumber) names.checked = true;
+    if (number == wire::TaskInfo::kHealthCheckFieldNumber) names.has_health_check = true;
     if (number != wire::TaskInfo::kDiscoveryFieldNumber) return;
-    for_each_long_field(bytes, [&](int inner, std::string_view text) {
+    for_each_delimited_field(bytes, [&](int inner, std::string_view text) {
       if (inner == wire::DiscoveryInfo::kNameFieldNumber) names.discovery = text;
       if (inner == wire::DiscoveryInfo::kVersionFieldNumber) names.version = text;
     });

@@ -30,9 +30,9 @@ using JsonFields = std::vector<JsonField>;
 // the whole task. The string views point into the task.
 struct TaskNames {
   std::string_view name;
-  std::string_view discovery;  // The name in the task's DiscoveryInfo.
-  std::string_view version;    // The version in the task's DiscoveryInfo.
-  bool checked = false;        // True if the task has a health check.
+  std::string_view discovery;     // The name in the task's DiscoveryInfo.
+  std::string_view version;       // The version in the task's DiscoveryInfo.
+  bool has_health_check = false;  // True if the task has a health check.
 };
 [[nodiscard]] TaskNames task_names(const TaskInfo& task);
 

@@ -53,7 +53,7 @@ bool has_secret_health_command(const mesos::v1::TaskInfo& task) {
          has_secret_commands(task);
 }
 
-bool erase_words(mesos::v1::CommandInfo& command) {
+bool erase_command_line(mesos::v1::CommandInfo& command) {
   // The arguments of an image check are only numbers, and cannot contain a secret.
   if (command.value() == kImageCheckProgram) return false;
   const bool had_words = !command.value().empty() || !command.arguments().empty();

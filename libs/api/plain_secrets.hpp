@@ -34,7 +34,7 @@ void mark_sensitive_parts(const services::SensitiveParts& parts, mesos::v1::Task
 // other than the image check.
 [[nodiscard]] bool has_secret_health_command(const mesos::v1::TaskInfo& task);
 // Clears the program and the arguments of `command`. Returns true if there was anything to clear.
-bool erase_words(mesos::v1::CommandInfo& command);
+bool erase_command_line(mesos::v1::CommandInfo& command);
 
 [[nodiscard]] std::set<std::string> plain_secret_names(const mesos::v1::TaskInfo& task);
 [[nodiscard]] std::set<std::string> plain_secret_names(const Text& payload);

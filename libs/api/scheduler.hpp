@@ -33,7 +33,7 @@ struct EventFormat {
   // If true, offers and resources name the role that they are allocated to.
   bool multi_role = false;
   bool refined = false;  // If true, a resource lists all its reservations, not only the last.
-  bool killing = false;  // True if the framework understands TASK_KILLING.
+  bool supports_killing = false;  // True if the framework understands TASK_KILLING.
 };
 
 // A call that the master accepts but ignores.

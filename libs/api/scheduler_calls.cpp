@@ -32,7 +32,7 @@ std::vector<Text> texts(const Repeated<std::string>& from) { return {from.begin(
 
 // Returns the duration of the filter, or std::nullopt for the default duration. An invalid duration
 // also gives the default, as in Mesos.
-std::optional<Duration> refuse_for(const Filters& filters) {
+std::optional<Duration> filter_duration(const Filters& filters) {
   if (!filters.has_refuse_seconds()) return std::nullopt;
   const auto span = duration(filters.refuse_seconds());
   return span ? std::optional(*span) : std::nullopt;
@@ -51,7 +51,7 @@ Result<Content> subscribe(const Call& call, const From& from, const std::string&
   if (!read) return refuse(field + ".framework_info." + read.error().message);
   format.multi_role = multi_role(info);
   format.refined = read->capabilities.reservation_refinement;
-  format.killing = knows_killing(info);
+  format.supports_killing = supports_killing(info);
   const FrameworkId id = framework_id(info.id().value());
   if (to_string(id) != info.id().value()) read->id = Text(info.id().value());
   return Subscribe{.framework = id,
@@ -67,7 +67,7 @@ Result<Content> accept(const Call& call, const DefaultsOf& defaults_of,
   if (!operations) return refuse("accept." + operations.error().message);
   refused = std::move(operations->refused);
   return Accept{offer_ids(from.offer_ids()), std::move(operations->valid),
-                refuse_for(from.filters())};
+                filter_duration(from.filters())};
 }
 
 Result<Content> acknowledge(const Call::Acknowledge& from) {
@@ -89,7 +89,7 @@ AgentId claimed_agent(const std::string& text, SchedulerCall& read) {
   const AgentId id = agent_id(text);
   if (id.valid() || text.empty()) return id;
   read.foreign_agents.push_back(text);
-  return ForeignAgentIds::stand_in(text);
+  return ForeignAgentIds::placeholder(text);
 }
 
 Reconcile reconcile(const Call::Reconcile& from, SchedulerCall& read) {
@@ -155,17 +155,18 @@ Result<Content> call_content(const Call& call, const DefaultsOf& defaults_of, Sc
                    [&] { return accept(call, defaults_of, read.refused); });
     case Call::DECLINE:
       return needs(call.has_decline(), "decline", [&] {
-        return Decline{offer_ids(call.decline().offer_ids()), refuse_for(call.decline().filters())};
+        return Decline{offer_ids(call.decline().offer_ids()),
+                       filter_duration(call.decline().filters())};
       });
     case Call::ACCEPT_INVERSE_OFFERS:
       return needs(call.has_accept_inverse_offers(), "accept_inverse_offers", [&] {
         const auto& from = call.accept_inverse_offers();
-        return AcceptInverse{offer_ids(from.inverse_offer_ids()), refuse_for(from.filters())};
+        return AcceptInverse{offer_ids(from.inverse_offer_ids()), filter_duration(from.filters())};
       });
     case Call::DECLINE_INVERSE_OFFERS:
       return needs(call.has_decline_inverse_offers(), "decline_inverse_offers", [&] {
         const auto& from = call.decline_inverse_offers();
-        return DeclineInverse{offer_ids(from.inverse_offer_ids()), refuse_for(from.filters())};
+        return DeclineInverse{offer_ids(from.inverse_offer_ids()), filter_duration(from.filters())};
       });
     case Call::REVIVE:
       return Revive{texts(call.revive().roles())};
@@ -211,7 +212,7 @@ Result<Content> call_content(const Call& call, const DefaultsOf& defaults_of, Sc
 Result<SchedulerCall> read_scheduler_call(std::string_view body, Encoding encoding,
                                           const DefaultsOf& defaults_of) {
   if (encoding == Encoding::Json) {
-    if (auto usual = read_usual_ack(body)) return *std::move(usual);
+    if (auto usual = read_ack_fast(body)) return *std::move(usual);
   }
   ArenaMessage<Call> message;
   Call& call = *message;

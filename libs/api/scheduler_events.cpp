@@ -71,7 +71,7 @@ class EventWriter {
   }
 
   void write_offer(const Offer& from, wire::Offer& to) const {
-    write_offer_terms(known_as(subscriber_.framework, subscriber_.info), from, to);
+    write_offer_fields(known_as(subscriber_.framework, subscriber_.info), from, to);
     const OfferedAgent agent = subscriber_.describe == nullptr
                                    ? OfferedAgent()
                                    : (*subscriber_.describe)(subscriber_.framework, from.agent);
@@ -114,7 +114,7 @@ class EventWriter {
 
   template <class Status>
   void restore_agent_id(AgentId agent, Status& to) const {
-    if (!ForeignAgentIds::is_stand_in(agent)) return;
+    if (!ForeignAgentIds::is_placeholder(agent)) return;
     const ForeignAgentIds* const known = subscriber_.foreign_agents;
     const std::string text = known == nullptr ? "" : known->text_of(agent);
     to.clear_agent_id();
@@ -171,7 +171,7 @@ class EventWriter {
 };
 
 template <class... Messages>
-void events_of(const Body& body, EventWriter writer) {
+void write_events_of(const Body& body, EventWriter writer) {
   (writer.write<Messages>(body), ...);
 }
 
@@ -179,9 +179,9 @@ void events_of(const Body& body, EventWriter writer) {
 
 void make_scheduler_events(const Body& message, const Subscriber& subscriber,
                            const TakeSchedulerEvent& take) {
-  events_of<Subscribed, Offers, Rescind, InverseOffers, RescindInverse, UpdateForward,
-            OperationUpdateForward, AgentFailure, ExecutorFailure, MessageToFramework,
-            FrameworkError>(message, EventWriter(subscriber, take));
+  write_events_of<Subscribed, Offers, Rescind, InverseOffers, RescindInverse, UpdateForward,
+                  OperationUpdateForward, AgentFailure, ExecutorFailure, MessageToFramework,
+                  FrameworkError>(message, EventWriter(subscriber, take));
 }
 
 std::vector<std::string> write_scheduler_events(const Body& message, const Subscriber& subscriber) {

@@ -35,7 +35,7 @@ void add_newer_label(const char* key, const char* uri, const std::string& value,
 
 // Returns true if the container uses any of the settings that require the fake URI
 // kContainerLabelsUri. Other settings have URIs of their own.
-bool has_first_container_keys(const services::ContainerSettings& from) {
+bool needs_labels_uri(const services::ContainerSettings& from) {
   return !from.mounts.empty() || !from.entrypoint.empty() || !from.folder.empty() ||
          !from.user.empty() || from.megabytes_max != 0 || from.shared_megabytes != 0 ||
          !from.tmpfs.empty() || !from.rlimits.empty() || from.read_only ||
@@ -191,7 +191,7 @@ void write_container_settings(const services::ContainerSettings& from, mesos::v1
     words.insert(words.end(), command.arguments().begin(), command.arguments().end());
     command.mutable_arguments()->Assign(words.begin(), words.end());
   }
-  if (has_first_container_keys(from)) require_newer_agent(kContainerLabelsUri, to);
+  if (needs_labels_uri(from)) require_newer_agent(kContainerLabelsUri, to);
   for (const auto& [path, part] : from.subpaths)
     add_newer_label(kSubpathLabel, kSubpathUri, path + ":" + part, to);
   for (const services::ContainerSettings::Mount& mount : from.mounts) write_mount(mount, to);

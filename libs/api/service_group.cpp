@@ -31,7 +31,7 @@ void add_group_file(const services::NamedText& file, mesos::v1::CommandInfo& to)
 
 // Mounts the executor's persistent volume `folder` in a task of the group. A task sees that volume
 // only at the paths where it requests a PARENT volume.
-void reach_group_data(const std::string& folder, mesos::v1::ContainerInfo& to) {
+void mount_group_data(const std::string& folder, mesos::v1::ContainerInfo& to) {
   using Source = mesos::v1::Volume::Source;
   const auto normal = [](const std::string& path) {
     return std::filesystem::path(path + "/").lexically_normal().string();
@@ -53,8 +53,8 @@ void reach_group_data(const std::string& folder, mesos::v1::ContainerInfo& to) {
 
 // Changes `task` and `instance`, which describe the main program, so that they describe the step or
 // sidecar `one`.
-void become_companion(const services::Companion& one, services::TaskSpec& task,
-                      services::Instance& instance) {
+void convert_to_companion(const services::Companion& one, services::TaskSpec& task,
+                          services::Instance& instance) {
   task.command = one.command;
   task.arguments.clear();
   task.health = {};
@@ -95,29 +95,30 @@ struct ServiceGroupWriter {
   mesos::v1::ExecutorInfo executor;
 
   // The label that makes the next task wait for the task named in `after`.
-  const char* order = kAfterLabel;
+  const char* order_label = kAfterLabel;
   std::string after = {};
 
   // Returns the payload of the next task of the group, which waits for the previous task.
   // `companion` is the step or sidecar, or null for the main program.
-  Text next(const services::Companion* companion, bool is_step) {
-    Text payload = member(companion);
-    order = is_step ? kAfterLabel : kAfterStartLabel;
+  Text next_payload(const services::Companion* companion, bool is_step) {
+    Text payload = member_payload(companion);
+    order_label = is_step ? kAfterLabel : kAfterStartLabel;
     after = instance.task.str() + (companion == nullptr ? "" : "." + companion->name);
     return payload;
   }
 
-  Text member(const services::Companion* companion) {
+  Text member_payload(const services::Companion* companion) {
     services::TaskSpec spec = task;
-    services::Instance its = instance;
+    services::Instance member_instance = instance;
     spec.files.clear();
     spec.templates.clear();
     spec.uris = {kGroupLabelsUri};
     if (after.empty()) spec.uris.insert(spec.uris.end(), task.uris.begin(), task.uris.end());
     if (companion != nullptr && companion->restarts) spec.uris.emplace_back(kRestartLabelUri);
-    if (companion != nullptr) become_companion(*companion, spec, its);
+    if (companion != nullptr) convert_to_companion(*companion, spec, member_instance);
     mesos::v1::TaskInfo info;
-    static_cast<void>(info.ParsePartialFromString(service_payload(service, spec, its, job).str()));
+    static_cast<void>(
+        info.ParsePartialFromString(service_payload(service, spec, member_instance, job).str()));
     if (companion != nullptr) {
       info.set_name(service + "." + companion->name);
       info.clear_discovery();
@@ -128,10 +129,10 @@ struct ServiceGroupWriter {
       for (const auto& file : task.files) add_group_file(file, *info.mutable_command());
       for (const auto& one : task.templates) add_group_file(one.file, *info.mutable_command());
     } else {
-      add_group_label(order, after, info);
+      add_group_label(order_label, after, info);
     }
     if (!task.data.empty() && task.container.data_folders.empty())
-      reach_group_data(task.data.folder(), *info.mutable_container());
+      mount_group_data(task.data.folder(), *info.mutable_container());
     if (!info.container().network_infos().empty()) {
       executor.mutable_container()->set_type(mesos::v1::ContainerInfo::MESOS);
       *executor.mutable_container()->mutable_network_infos() = info.container().network_infos();
@@ -153,14 +154,14 @@ services::Payloads group_payloads(const std::string& service, const services::Ta
   const auto add_sidecars = [&](bool before_steps) {
     for (std::size_t i = 0; i < task.sidecars.size(); ++i) {
       if (task.sidecars[i].before_steps != before_steps) continue;
-      all.companions[task.before.size() + i] = writer.next(&task.sidecars[i], false);
+      all.companions[task.before.size() + i] = writer.next_payload(&task.sidecars[i], false);
     }
   };
   add_sidecars(true);
   for (std::size_t i = 0; i < task.before.size(); ++i)
-    all.companions[i] = writer.next(&task.before[i], true);
+    all.companions[i] = writer.next_payload(&task.before[i], true);
   add_sidecars(false);
-  all.task = writer.next(nullptr, false);
+  all.task = writer.next_payload(nullptr, false);
   writer.executor.set_name(service);
   all.executor = Text(writer.executor.SerializePartialAsString());
   return all;

@@ -22,14 +22,14 @@ namespace {
 
 constexpr const char* kDockerHost = "host.docker.internal";
 // The name that stands for the private network. No real network can have this name.
-constexpr const char* kPrivate = "(private)";
+constexpr const char* kPrivateNetwork = "(private)";
 constexpr const char* kDataInImage = "/mnt/data";
 // The largest template that is passed to the shell in an environment variable. The kernel limits
 // the size of environment variables.
 constexpr std::size_t kCopiedBytesMax = 32'768;
 
 std::string network_for(const services::TaskSpec& task, const services::Instance& instance) {
-  if (task.private_network) return kPrivate;
+  if (task.private_network) return kPrivateNetwork;
   if (task.network.empty()) return instance.docker && !task.ports.empty() ? "bridge" : "host";
   return task.network == "bridge" && !instance.docker ? "host" : task.network;
 }
@@ -112,7 +112,7 @@ class ServiceTaskWriter {
       return command.mutable_arguments()->Assign(words.begin(), words.end());
     }
     if (health.kind == CheckKind::Command) return to.mutable_command()->set_value(health.target);
-    const std::uint32_t port = listens_on(instance_.ports[health.port]);
+    const std::uint32_t port = listen_port(instance_.ports[health.port]);
     if (health.kind == CheckKind::Tcp) return to.mutable_tcp()->set_port(port);
     to.mutable_http()->set_port(port);
     to.mutable_http()->set_path(health.target);
@@ -145,7 +145,7 @@ class ServiceTaskWriter {
     return instance_.digest.empty() ? task_.image : task_.image + "@" + instance_.digest;
   }
 
-  [[nodiscard]] std::uint32_t listens_on(const services::Port& port) const {
+  [[nodiscard]] std::uint32_t listen_port(const services::Port& port) const {
     return network_ == "host" || port.inner == 0 ? port.host : port.inner;
   }
 
@@ -165,7 +165,7 @@ class ServiceTaskWriter {
         {"SERVICE_VERSION", std::to_string(instance_.version)},
         {"SERVICE_HOST", instance_.hostname}};
     for (std::size_t i = 0; i < instance_.ports.size(); ++i) {
-      variables["PORT" + std::to_string(i)] = std::to_string(listens_on(instance_.ports[i]));
+      variables["PORT" + std::to_string(i)] = std::to_string(listen_port(instance_.ports[i]));
     }
     if (!instance_.ports.empty()) variables["PORT"] = variables["PORT0"];
     if (job || !task_.data.empty()) variables["INDEX"] = std::to_string(instance_.index);
@@ -225,7 +225,7 @@ class ServiceTaskWriter {
     for (const services::Port& port : instance_.ports) {
       auto& mapping = *to.Add();
       mapping.set_host_port(port.host);
-      mapping.set_container_port(listens_on(port));
+      mapping.set_container_port(listen_port(port));
       mapping.set_protocol(port.udp ? "udp" : "tcp");
     }
   }
@@ -316,7 +316,7 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
     add_folder(instance.other_volumes[i], task.container.other_data.at(i).folder);
   if (instance.docker &&
       (!task.volumes.empty() || !task.data.empty() || !task.container.data_folders.empty()))
-    set_label(kLastingMountsLabel);
+    set_label(kPersistentMountsLabel);
   if (instance.private_address != 0) set_label(kPrivateAddressLabel, instance.address);
   if (task.user == "root" && !instance.image_user && !task.image.empty() && !instance.docker)
     set_label(kIgnoreImageUserLabel);

@@ -20,14 +20,14 @@ namespace wire = mesos::v1;
 
 // The number of the extra TaskInfo field that holds the state changes, each as a TaskStatus
 // message.
-constexpr int kField = 50'001;
+constexpr int kChangesField = 50'001;
 constexpr int kEarlierField = 50'011;
 // Microseconds per second. A protobuf timestamp is not more precise than a microsecond.
-constexpr double kMicros = 1e6;
+constexpr double kMicrosPerSecond = 1e6;
 
 std::string write_change(const StateChange& change) {
   wire::TaskStatus status;
-  static_cast<void>(status.ParsePartialFromString(change.known.str()));
+  static_cast<void>(status.ParsePartialFromString(change.partial_status.str()));
   status.set_state(static_cast<wire::TaskState>(change.state));
   status.set_timestamp(static_cast<double>(change.at.ns) / 1e9);
   if (change.healthy) status.set_healthy(*change.healthy);
@@ -41,11 +41,12 @@ std::optional<StateChange> read(std::string_view text) {
   wire::TaskStatus status;
   const bool parsed = status.ParsePartialFromArray(text.data(), static_cast<int>(text.size()));
   if (!parsed || !status.has_state()) return std::nullopt;
-  const auto micros = static_cast<std::int64_t>(std::llround(status.timestamp() * kMicros));
+  const auto micros =
+      static_cast<std::int64_t>(std::llround(status.timestamp() * kMicrosPerSecond));
   StateChange change{.state = static_cast<TaskState>(status.state()),
                      .at = Time{microseconds(micros).ns},
                      .healthy = std::nullopt,
-                     .known = Text(text)};
+                     .partial_status = Text(text)};
   if (status.has_healthy()) change.healthy = status.healthy();
   if (status.has_source()) change.source = static_cast<StatusSource>(status.source());
   if (status.has_reason()) change.reason = static_cast<StatusReason>(status.reason());
@@ -61,7 +62,7 @@ Text with_field(int number, const Text& payload, const std::vector<StateChange>&
 
 // Returns the state changes in the field `number` of `payload`. The other fields are skipped
 // without parsing, because a new leader calls this for every task.
-std::vector<StateChange> in_field(int number, const Text& payload) {
+std::vector<StateChange> changes_in_field(int number, const Text& payload) {
   using Format = google::protobuf::internal::WireFormatLite;
   google::protobuf::io::CodedInputStream input(
       reinterpret_cast<const std::uint8_t*>(payload.view().data()),
@@ -82,26 +83,28 @@ StateChange change_of(const StatusUpdate& status) {
   StateChange change{.state = status.state,
                      .at = status.timestamp,
                      .healthy = status.details ? status.details->healthy : std::nullopt,
-                     .known = status.details ? status.details->known : Text(),
+                     .partial_status = status.details ? status.details->known : Text(),
                      .source = status.source,
                      .reason = status.reason};
   if (is_terminal(status.state) && status.state != TaskState::Finished && !status.message.empty())
-    change.known = with_message(change.known, status.message);
+    change.partial_status = with_message(change.partial_status, status.message);
   return change;
 }
 
 Text with_changes(const Text& payload, const std::vector<StateChange>& changes) {
-  return with_field(kField, payload, changes);
+  return with_field(kChangesField, payload, changes);
 }
 
-std::vector<StateChange> changes_in(const Text& payload) { return in_field(kField, payload); }
+std::vector<StateChange> changes_in(const Text& payload) {
+  return changes_in_field(kChangesField, payload);
+}
 
 Text with_earlier_changes(const Text& payload, const std::vector<StateChange>& changes) {
   return with_field(kEarlierField, payload, changes);
 }
 
 std::vector<StateChange> earlier_changes_in(const Text& payload) {
-  return in_field(kEarlierField, payload);
+  return changes_in_field(kEarlierField, payload);
 }
 
 }  // namespace meseta::api

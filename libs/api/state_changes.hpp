@@ -22,7 +22,7 @@ struct StateChange {
   // The health that the latest update with this state reported, if any.
   std::optional<bool> healthy;
   // StatusDetails::known of the latest update with this state: a serialized partial TaskStatus.
-  Text known;
+  Text partial_status;
   // The source of the update. Empty if no update is known for this state.
   std::optional<StatusSource> source = std::nullopt;
   StatusReason reason = StatusReason::None;

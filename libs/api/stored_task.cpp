@@ -29,7 +29,7 @@ struct SecretEraser {
   }
 
   void erase(mesos::v1::CommandInfo& command) {
-    if (secret_commands && erase_words(command)) has_erased = true;
+    if (secret_commands && erase_command_line(command)) has_erased = true;
     if (!command.has_environment()) return;
     for (auto& variable : *command.mutable_environment()->mutable_variables()) {
       if (variable.has_secret()) erase(*variable.mutable_secret());

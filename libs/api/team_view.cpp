@@ -17,7 +17,7 @@ using google::protobuf::FieldDescriptor;
 using ShownFields = std::span<const std::string_view>;
 
 // The paths of the fields that other teams may see. docs/reference/accounts.md repeats these lists.
-constexpr auto kShownOfTask = std::to_array<std::string_view>({
+constexpr auto kShownTaskFields = std::to_array<std::string_view>({
     "name",
     "labels.labels.key",
     "labels.labels.value",
@@ -33,7 +33,7 @@ constexpr auto kShownOfTask = std::to_array<std::string_view>({
     "discovery.ports.ports.name",
     "discovery.ports.ports.protocol",
 });
-constexpr auto kShownOfStatus = std::to_array<std::string_view>({
+constexpr auto kShownStatusFields = std::to_array<std::string_view>({
     "state",
     "source",
     "reason",
@@ -46,7 +46,7 @@ constexpr auto kShownOfStatus = std::to_array<std::string_view>({
     "container_status.network_infos.ip_addresses.protocol",
     "container_status.network_infos.ip_addresses.ip_address",
 });
-constexpr auto kShownOfFramework = std::to_array<std::string_view>({
+constexpr auto kShownFrameworkFields = std::to_array<std::string_view>({
     "name",
     "user",
     "principal",
@@ -67,7 +67,7 @@ constexpr auto kShownOwnLabels = std::to_array<std::string_view>({
     "meseta.confined",
 });
 
-void empty_field(google::protobuf::Message& message, const FieldDescriptor* field) {
+void blank_field(google::protobuf::Message& message, const FieldDescriptor* field) {
   const google::protobuf::Reflection& all = *message.GetReflection();
   const FieldDescriptor::CppType type = field->cpp_type();
   if (field->is_repeated() && type == FieldDescriptor::CPPTYPE_STRING) {
@@ -107,7 +107,7 @@ void hide_unlisted(google::protobuf::Message& message, const std::string& prefix
   for (const FieldDescriptor* const field : fields) {
     const std::string path = prefix + std::string(field->name());
     if (field->cpp_type() != FieldDescriptor::CPPTYPE_MESSAGE) {
-      if (std::ranges::count(shown, path) == 0) empty_field(message, field);
+      if (std::ranges::count(shown, path) == 0) blank_field(message, field);
     } else if (field->is_repeated()) {
       for (int i = 0; i < all.FieldSize(message, field); ++i)
         hide_unlisted(*all.MutableRepeatedMessage(&message, field, i), path + ".", shown);
@@ -120,7 +120,7 @@ void hide_unlisted(google::protobuf::Message& message, const std::string& prefix
 // Parses `payload` and hides all fields that are not in `shown`. Returns an empty message if the
 // payload cannot be parsed.
 template <class Message>
-Message listed_part(const Text& payload, ShownFields shown) {
+Message visible_part(const Text& payload, ShownFields shown) {
   Message message;
   if (!message.ParsePartialFromString(payload.str())) message.Clear();
   hide_unlisted(message, "", shown);
@@ -135,7 +135,7 @@ std::vector<Label> emptied_labels(const std::vector<Label>& labels) {
   return empty;
 }
 
-Ref<Resources> listed_resources(const Ref<Resources>& resources) {
+Ref<Resources> visible_resources(const Ref<Resources>& resources) {
   if (!resources || resources->simple()) return resources;
   Resources shown;
   resources->for_each([&](const Resource& one) { shown.add(resource_for_other_teams(one)); });
@@ -145,7 +145,7 @@ Ref<Resources> listed_resources(const Ref<Resources>& resources) {
 }  // namespace
 
 TaskInfo task_for_other_teams(const TaskInfo& task) {
-  auto given = listed_part<mesos::v1::TaskInfo>(task.payload, kShownOfTask);
+  auto given = visible_part<mesos::v1::TaskInfo>(task.payload, kShownTaskFields);
   if (given.has_labels()) {
     for (mesos::v1::Label& label : *given.mutable_labels()->mutable_labels()) {
       if (label.key().starts_with("meseta.") &&
@@ -155,7 +155,7 @@ TaskInfo task_for_other_teams(const TaskInfo& task) {
   }
   return {.name = task.name,
           .agent = task.agent,
-          .resources = listed_resources(task.resources),
+          .resources = visible_resources(task.resources),
           .role = task.role,
           .user = task.user,
           .executor = task.executor ? make_ref(ExecutorInfo{.name = task.executor->name}) : nullptr,
@@ -165,7 +165,8 @@ TaskInfo task_for_other_teams(const TaskInfo& task) {
 }
 
 FrameworkInfo framework_for_other_teams(const FrameworkInfo& framework) {
-  const auto given = listed_part<mesos::v1::FrameworkInfo>(framework.payload, kShownOfFramework);
+  const auto given =
+      visible_part<mesos::v1::FrameworkInfo>(framework.payload, kShownFrameworkFields);
   return {.name = framework.name,
           .user = framework.user,
           .principal = framework.principal,
@@ -180,12 +181,13 @@ FrameworkInfo framework_for_other_teams(const FrameworkInfo& framework) {
 }
 
 Text status_for_other_teams(const Text& known) {
-  return Text(listed_part<mesos::v1::TaskStatus>(known, kShownOfStatus).SerializePartialAsString());
+  return Text(
+      visible_part<mesos::v1::TaskStatus>(known, kShownStatusFields).SerializePartialAsString());
 }
 
 StatusUpdate update_for_other_teams(const StatusUpdate& status) {
   const StatusDetails all = status.details ? *status.details : StatusDetails();
-  auto known = listed_part<mesos::v1::TaskStatus>(all.known, kShownOfStatus);
+  auto known = visible_part<mesos::v1::TaskStatus>(all.known, kShownStatusFields);
   if (!status.message.empty()) known.set_message("");
   if (!all.data.empty()) known.set_data("");
   return {.framework = status.framework,

@@ -28,7 +28,7 @@ std::optional<std::string_view> id_string_in(const JsonMember& id) {
 
 }  // namespace
 
-std::optional<SchedulerCall> read_usual_ack(std::string_view json) {
+std::optional<SchedulerCall> read_ack_fast(std::string_view json) {
   constexpr std::size_t kBytesMax = 1'024;
   if (json.size() > kBytesMax || json.find("ACKNOWLEDGE\"") == json.npos) return std::nullopt;
   thread_local simdjson::dom::parser parser;
@@ -50,7 +50,7 @@ std::optional<SchedulerCall> read_usual_ack(std::string_view json) {
   return read;
 }
 
-std::string write_usual_ack(const AckTexts& ack) {
+std::string write_ack_fast(const AckTexts& ack) {
   constexpr std::size_t kUsualBytes = 256;
   std::string json;
   json.reserve(kUsualBytes);

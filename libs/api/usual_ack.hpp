@@ -16,7 +16,7 @@ namespace meseta::api {
 
 // Parses a plain, valid ACKNOWLEDGE call. Returns std::nullopt for any other text, which the caller
 // must pass to the general parser.
-[[nodiscard]] std::optional<SchedulerCall> read_usual_ack(std::string_view json);
+[[nodiscard]] std::optional<SchedulerCall> read_ack_fast(std::string_view json);
 
 struct AckTexts {
   std::string_view framework;
@@ -26,6 +26,6 @@ struct AckTexts {
 };
 
 // Returns the ACKNOWLEDGE call as JSON, exactly as to_json() would write it.
-[[nodiscard]] std::string write_usual_ack(const AckTexts& ack);
+[[nodiscard]] std::string write_ack_fast(const AckTexts& ack);
 
 }  // namespace meseta::api

@@ -24,7 +24,7 @@ TEST(StateChanges, TravelWithThePayloadOfATask) {
   EXPECT_EQ(changes[0].state, TaskState::Running);
   EXPECT_EQ(changes[0].at, began);
   EXPECT_EQ(changes[0].healthy, true);
-  EXPECT_EQ(status_fields(changes[0].known)[0].name, "container_status");
+  EXPECT_EQ(status_fields(changes[0].partial_status)[0].name, "container_status");
   EXPECT_EQ(changes[1].state, TaskState::Finished);
   EXPECT_EQ(changes[1].at, began + seconds(1));
   EXPECT_EQ(changes[1].healthy, std::nullopt);
@@ -44,7 +44,7 @@ TEST(StateChanges, KeepTheSourceTheReasonAndTheMessageOfAFailure) {
   EXPECT_EQ(changes[0].reason, StatusReason::None);
   EXPECT_EQ(changes[1].source, StatusSource::Agent);
   EXPECT_EQ(changes[1].reason, StatusReason::ContainerLimitationMemory);
-  EXPECT_EQ(status_message(changes[1].known), "Memory limit exceeded");
+  EXPECT_EQ(status_message(changes[1].partial_status), "Memory limit exceeded");
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ constexpr std::string_view kUsual =
 // An unknown field leaves the call to the general reader.
 void expect_as_the_general_reader(const std::string& json, const SchedulerCall& usual) {
   const std::string unusual = R"({"of_tomorrow": 1, )" + json.substr(json.find('{') + 1);
-  ASSERT_FALSE(read_usual_ack(unusual).has_value());
+  ASSERT_FALSE(read_ack_fast(unusual).has_value());
   const auto general = read_scheduler_call(unusual, Encoding::Json, {});
   ASSERT_TRUE(general.has_value()) << general.error().message;
   EXPECT_EQ(usual.framework, general->framework);
@@ -29,7 +29,7 @@ void expect_as_the_general_reader(const std::string& json, const SchedulerCall& 
 }
 
 TEST(UsualAck, ItIsReadInAnyOrderOfItsFields) {
-  const auto call = read_usual_ack(kUsual);
+  const auto call = read_ack_fast(kUsual);
   ASSERT_TRUE(call.has_value());
   EXPECT_EQ(call->framework, (FrameworkId{1, 7}));
   EXPECT_EQ(std::get<Ack>(call->content).agent, (AgentId{1, 12}));
@@ -41,7 +41,7 @@ TEST(UsualAck, AfterAnyChangeOfOneCharacterItAgreesWithTheGeneralReaderOrDecline
     for (const char* const replacement : {"", "x", "1", "\"", "{", "}", "="}) {
       const std::string json = std::string(kUsual).replace(at, 1, replacement);
       SCOPED_TRACE(json);
-      if (const auto call = read_usual_ack(json)) expect_as_the_general_reader(json, *call);
+      if (const auto call = read_ack_fast(json)) expect_as_the_general_reader(json, *call);
     }
   }
 }
@@ -57,7 +57,7 @@ TEST(UsualAck, ItIsWrittenAsByTheGeneralWriter) {
   call.mutable_acknowledge()->mutable_agent_id()->set_value("a\n");
   call.mutable_acknowledge()->mutable_task_id()->set_value("t\"");
   call.mutable_acknowledge()->set_uuid(uuid);
-  EXPECT_EQ(write_usual_ack({.framework = "f\\", .agent = "a\n", .task = "t\"", .uuid = uuid}),
+  EXPECT_EQ(write_ack_fast({.framework = "f\\", .agent = "a\n", .task = "t\"", .uuid = uuid}),
             to_json(call));
 }
 
@@ -66,7 +66,7 @@ TEST(UsualAck, AFieldThatComesTwiceIsLeftToTheGeneralReader) {
     std::string json(kUsual);
     const std::size_t at = json.find('"' + name);
     json.insert(at, json.substr(at, json.find_first_of(",}", at) - at) + ",");
-    EXPECT_FALSE(read_usual_ack(json).has_value()) << json;
+    EXPECT_FALSE(read_ack_fast(json).has_value()) << json;
     EXPECT_TRUE(read_scheduler_call(json, Encoding::Json, {}).has_value()) << json;
   }
 }

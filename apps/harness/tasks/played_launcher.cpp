@@ -120,7 +120,7 @@ Result<void> PlayedLauncher::prepare(const Process& process, const RunTask& run,
   container.labels = std::move(words.labels);
   const auto terms = GroupTerms::of(task, container);
   TRY(terms);
-  if (!container.wants.impossible.empty()) return refuse(container.wants.impossible);
+  if (!container.wants.problem.empty()) return refuse(container.wants.problem);
   TRY(api::fields::UnmetFields(task).check());
   return task.group ? its.order.enter(run, *terms) : Result<void>();
 }

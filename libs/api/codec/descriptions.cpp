@@ -31,7 +31,7 @@ void read_description(const Text& payload, google::protobuf::Message& to) {
 
 void add_status(const StateChange& change, wire::Task& task) {
   wire::TaskStatus& status = *task.add_statuses();
-  read_description(change.known, status);
+  read_description(change.partial_status, status);
   *status.mutable_task_id() = task.task_id();
   *status.mutable_agent_id() = task.agent_id();
   status.set_state(static_cast<wire::TaskState>(change.state));
@@ -110,9 +110,9 @@ void describe(AgentId agent, const AgentInfo& info, const Resources& visible, wi
   if (!info.domain.empty()) write_domain(info.domain.view(), *to.mutable_domain());
 }
 
-void describe(const DrainTerms& terms, wire::DrainConfig& to) {
-  if (terms.grace_max) to.mutable_max_grace_period()->set_nanoseconds(terms.grace_max->ns);
-  to.set_mark_gone(terms.mark_gone);
+void describe(const DrainTerms& settings, wire::DrainConfig& to) {
+  if (settings.grace_max) to.mutable_max_grace_period()->set_nanoseconds(settings.grace_max->ns);
+  to.set_mark_gone(settings.mark_gone);
 }
 
 void describe(const Resources& resources, const Text& role, Repeated<wire::Resource>& list) {
@@ -145,7 +145,7 @@ void describe_scalars(const Quantities& scalars, const Text& role, Repeated<wire
   });
 }
 
-void write_offer_terms(const std::string& framework, const Offer& from, wire::Offer& to) {
+void write_offer_fields(const std::string& framework, const Offer& from, wire::Offer& to) {
   to.mutable_id()->set_value(to_string(from.id));
   to.mutable_framework_id()->set_value(framework);
   to.mutable_agent_id()->set_value(to_string(from.agent));
@@ -222,7 +222,7 @@ wire::ContainerInfo without_logins(wire::ContainerInfo container) {
 
 wire::HealthCheck check_without_secrets(const wire::TaskInfo& task) {
   wire::HealthCheck check = task.health_check();
-  if (has_secret_health_command(task)) erase_words(*check.mutable_command());
+  if (has_secret_health_command(task)) erase_command_line(*check.mutable_command());
   if (check.has_command()) clear_secrets(*check.mutable_command());
   return check;
 }

@@ -25,7 +25,7 @@ void describe(const std::string& framework, const FrameworkInfo& info,
 // client may see.
 void describe(AgentId agent, const AgentInfo& info, const Resources& visible,
               mesos::v1::AgentInfo& to);
-void describe(const DrainTerms& terms, mesos::v1::DrainConfig& to);
+void describe(const DrainTerms& settings, mesos::v1::DrainConfig& to);
 // Writes `resources` as allocated to `role`, which may be empty. A resource with exactly one
 // reservation also shows that reservation in the older, unrefined format.
 void describe(const Resources& resources, const Text& role, Repeated<mesos::v1::Resource>& list);
@@ -33,7 +33,7 @@ void describe_scalars(const Quantities& scalars, const Text& role,
                       Repeated<mesos::v1::Resource>& list);
 
 // Writes the fields of an offer that do not depend on the client that receives it.
-void write_offer_terms(const std::string& framework, const Offer& from, mesos::v1::Offer& to);
+void write_offer_fields(const std::string& framework, const Offer& from, mesos::v1::Offer& to);
 void write_inverse_offer(const std::string& framework, const InverseOffer& from,
                          mesos::v1::InverseOffer& to);
 void write_master(const MasterAddress& master, mesos::v1::MasterInfo& to);

@@ -17,18 +17,18 @@ namespace {
 namespace wire = mesos::v1;
 using wire::scheduler::AttributeConstraint;
 
-bool has(const wire::FrameworkInfo& info, wire::FrameworkInfo::Capability::Type type) {
+bool has_capability(const wire::FrameworkInfo& info, wire::FrameworkInfo::Capability::Type type) {
   return std::any_of(info.capabilities().begin(), info.capabilities().end(),
                      [&](const auto& capability) { return capability.type() == type; });
 }
 
 Capabilities capabilities(const wire::FrameworkInfo& info) {
   using Capability = wire::FrameworkInfo::Capability;
-  return {.revocable_resources = has(info, Capability::REVOCABLE_RESOURCES),
-          .shared_resources = has(info, Capability::SHARED_RESOURCES),
-          .gpu_resources = has(info, Capability::GPU_RESOURCES),
-          .reservation_refinement = has(info, Capability::RESERVATION_REFINEMENT),
-          .region_aware = has(info, Capability::REGION_AWARE)};
+  return {.revocable_resources = has_capability(info, Capability::REVOCABLE_RESOURCES),
+          .shared_resources = has_capability(info, Capability::SHARED_RESOURCES),
+          .gpu_resources = has_capability(info, Capability::GPU_RESOURCES),
+          .reservation_refinement = has_capability(info, Capability::RESERVATION_REFINEMENT),
+          .region_aware = has_capability(info, Capability::REGION_AWARE)};
 }
 
 std::vector<Text> roles(const wire::FrameworkInfo& info) {
@@ -41,7 +41,7 @@ std::vector<Text> roles(const wire::FrameworkInfo& info) {
 // Returns the entries of a protobuf map sorted by key. Protobuf maps are unordered, but the
 // deterministic engine needs the same order for the same call.
 template <class Map>
-auto in_order(const Map& map) {
+auto sorted_by_key(const Map& map) {
   std::map<std::string, const typename Map::mapped_type*> sorted;
   for (const auto& [key, value] : map) sorted.emplace(key, &value);
   return sorted;
@@ -49,12 +49,12 @@ auto in_order(const Map& map) {
 
 Result<std::vector<SmallestOffer>> smallest_offers(const wire::FrameworkInfo& info) {
   std::vector<SmallestOffer> offers;
-  for (const auto& [role, filters] : in_order(info.offer_filters())) {
+  for (const auto& [role, filters] : sorted_by_key(info.offer_filters())) {
     if (!filters->has_min_allocatable_resources()) continue;
     SmallestOffer& offer = offers.emplace_back(SmallestOffer{Text(role), {}});
     for (const auto& alternative : filters->min_allocatable_resources().quantities()) {
       Quantities& amounts = offer.alternatives.emplace_back();
-      for (const auto& [name, value] : in_order(alternative.quantities())) {
+      for (const auto& [name, value] : sorted_by_key(alternative.quantities())) {
         const auto known = parse_resource_name(name);
         const auto amount = quantity(value->value());
         if (!known || !amount) {
@@ -99,7 +99,7 @@ AttributePredicate predicate(const AttributeConstraint::Predicate& from) {
 
 OfferConstraints offer_constraints(const wire::scheduler::OfferConstraints& from) {
   OfferConstraints constraints;
-  for (const auto& [role, given] : in_order(from.role_constraints())) {
+  for (const auto& [role, given] : sorted_by_key(from.role_constraints())) {
     constraints.roles.push_back({Text(role), constraint_groups(*given)});
   }
   return constraints;
@@ -160,11 +160,11 @@ void write(const OfferConstraints& constraints, wire::scheduler::OfferConstraint
 }
 
 bool multi_role(const wire::FrameworkInfo& info) {
-  return has(info, wire::FrameworkInfo::Capability::MULTI_ROLE);
+  return has_capability(info, wire::FrameworkInfo::Capability::MULTI_ROLE);
 }
 
-bool knows_killing(const wire::FrameworkInfo& info) {
-  return has(info, wire::FrameworkInfo::Capability::TASK_KILLING_STATE);
+bool supports_killing(const wire::FrameworkInfo& info) {
+  return has_capability(info, wire::FrameworkInfo::Capability::TASK_KILLING_STATE);
 }
 
 Result<FrameworkInfo> framework_info(const wire::FrameworkInfo& info,
@@ -188,7 +188,7 @@ Result<FrameworkInfo> framework_info(const wire::FrameworkInfo& info,
       .roles = roles(info),
       .failover_timeout = *failover_timeout,
       .checkpoint = info.checkpoint(),
-      .partition_aware = has(info, wire::FrameworkInfo::Capability::PARTITION_AWARE),
+      .partition_aware = has_capability(info, wire::FrameworkInfo::Capability::PARTITION_AWARE),
       .capabilities = capabilities(info),
       .constraints = offer_constraints(constraints),
       .smallest_offers = *std::move(smallest),

@@ -12,7 +12,7 @@ namespace meseta::api {
 // Returns true if the framework has the capability MULTI_ROLE. Each offer must then name its role.
 [[nodiscard]] bool multi_role(const mesos::v1::FrameworkInfo& info);
 // Returns true if the framework understands the state TASK_KILLING.
-[[nodiscard]] bool knows_killing(const mesos::v1::FrameworkInfo& info);
+[[nodiscard]] bool supports_killing(const mesos::v1::FrameworkInfo& info);
 
 // Translates the fields that the engine uses, and keeps the whole message, without the id, as the
 // payload. An error message begins with the invalid field.

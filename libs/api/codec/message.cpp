@@ -97,7 +97,7 @@ std::string serialize(const google::protobuf::Message& message, Encoding encodin
   return encoding == Encoding::Json ? to_json(message) : message.SerializeAsString();
 }
 
-std::string serialize_for_readers(const google::protobuf::Message& message, Encoding encoding) {
+std::string serialize_strict(const google::protobuf::Message& message, Encoding encoding) {
   return encoding == Encoding::Json ? to_standard_json(message)
                                     : message.SerializePartialAsString();
 }

@@ -42,7 +42,7 @@ class ArenaMessage {
 [[nodiscard]] std::string serialize(const google::protobuf::Message& message, Encoding encoding);
 // Like serialize(), but writes strictly standard JSON, so that an unusual number or name from a
 // framework cannot break the tools of operators.
-[[nodiscard]] std::string serialize_for_readers(const google::protobuf::Message& message,
-                                                Encoding encoding);
+[[nodiscard]] std::string serialize_strict(const google::protobuf::Message& message,
+                                           Encoding encoding);
 
 }  // namespace meseta::api

@@ -85,7 +85,7 @@ Result<StringSet> set(const wire::Value::Set& from) {
 }
 
 template <class T>
-Result<void> take(Result<T> value, T& to) {
+Result<void> try_assign(Result<T> value, T& to) {
   if (!value) return tl::unexpected(std::move(value).error());
   to = *std::move(value);
   return {};
@@ -95,13 +95,13 @@ Result<void> read_value(const wire::Resource& from, Resource& to) {
   switch (from.type()) {
     case wire::Value::SCALAR:
       to.kind = ValueKind::Scalar;
-      return take(quantity(from.scalar().value()), to.scalar);
+      return try_assign(quantity(from.scalar().value()), to.scalar);
     case wire::Value::RANGES:
       to.kind = ValueKind::Ranges;
-      return take(ranges(from.ranges()), to.ranges);
+      return try_assign(ranges(from.ranges()), to.ranges);
     case wire::Value::SET:
       to.kind = ValueKind::Set;
-      return take(set(from.set()), to.set);
+      return try_assign(set(from.set()), to.set);
     case wire::Value::TEXT:
       break;
   }
@@ -110,7 +110,7 @@ Result<void> read_value(const wire::Resource& from, Resource& to) {
 
 Result<Resource> resource(const wire::Resource& from) {
   Resource to;
-  TRY(take(parse_resource_name(from.name()), to.name));
+  TRY(try_assign(parse_resource_name(from.name()), to.name));
   TRY(read_value(from, to));
   to.revocable = from.has_revocable();
   to.shared = from.has_shared();
@@ -195,7 +195,7 @@ void write_set(const From& from, Wire& to) {
   for (const Text& item : from.set.items()) to.mutable_set()->add_item(item.str());
 }
 
-void write_one(const Resource& from, const ResourceForm& form, wire::Resource& to) {
+void write_resource_entry(const Resource& from, const ResourceForm& form, wire::Resource& to) {
   to.set_name(std::string(from.name.view()));
   if (from.kind == ValueKind::Scalar) write_number(from, to);
   if (from.kind == ValueKind::Ranges) write_ranges(from, to);
@@ -223,7 +223,8 @@ Result<Resources> resources(const Repeated<wire::Resource>& from) {
 void write(const Resources& resources, const ResourceForm& form, Repeated<wire::Resource>& to) {
   resources.for_each([&](const Resource& resource) {
     // The Mesos API has no use count, so a resource is repeated once for each use.
-    for (std::uint32_t use = 0; use < resource.uses; ++use) write_one(resource, form, *to.Add());
+    for (std::uint32_t use = 0; use < resource.uses; ++use)
+      write_resource_entry(resource, form, *to.Add());
   });
 }
 

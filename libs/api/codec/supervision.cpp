@@ -12,24 +12,25 @@ namespace {
 
 namespace wire = mesos::v1;
 
-Duration span_of(double seconds) { return duration(seconds).value_or(nanoseconds(-1)); }
+Duration duration_of(double seconds) { return duration(seconds).value_or(nanoseconds(-1)); }
 
 template <class Check>
-Result<CheckTerms> terms_of(const std::string& field, const Check& check) {
+Result<CheckTerms> check_settings_of(const std::string& field, const Check& check) {
   const auto kind = kind_of(check);
   if (!kind) return refuse(field + "." + kind.error().message);
   return CheckTerms{.kind = *kind,
-                    .delay = span_of(check.delay_seconds()),
-                    .interval = span_of(check.interval_seconds()),
-                    .timeout = span_of(check.timeout_seconds())};
+                    .delay = duration_of(check.delay_seconds()),
+                    .interval = duration_of(check.interval_seconds()),
+                    .timeout = duration_of(check.timeout_seconds())};
 }
 
 // Returns `kind`, or fails if `check` lacks the fields for that kind. The command and its field
 // name are passed separately, because CheckInfo and HealthCheck keep the command in different
 // fields.
 template <class Check>
-Result<CheckKind> complete(CheckKind kind, const Check& check, const wire::CommandInfo& command,
-                           const std::string& command_field) {
+Result<CheckKind> require_fields(CheckKind kind, const Check& check,
+                                 const wire::CommandInfo& command,
+                                 const std::string& command_field) {
   switch (kind) {
     case CheckKind::Command:
       if (!command.has_value()) return refuse(command_field + ".value: missing");
@@ -52,8 +53,8 @@ Result<CheckKind> complete(CheckKind kind, const Check& check, const wire::Comma
 }  // namespace
 
 Result<CheckKind> kind_of(const wire::CheckInfo& check) {
-  return complete(static_cast<CheckKind>(check.type()), check, check.command().command(),
-                  "command.command");
+  return require_fields(static_cast<CheckKind>(check.type()), check, check.command().command(),
+                        "command.command");
 }
 
 Result<CheckKind> kind_of(const wire::HealthCheck& check) {
@@ -66,25 +67,25 @@ Result<CheckKind> kind_of(const wire::HealthCheck& check) {
       scheme != "https") {
     return refuse("http.scheme: expected http or https, not '" + scheme + "'");
   }
-  return complete(kind, check, check.command(), "command");
+  return require_fields(kind, check, check.command(), "command");
 }
 
 Result<Ref<Supervision>> supervision(const wire::TaskInfo& task) {
-  Supervision terms{.completion_max =
-                        std::min(Duration{task.max_completion_time().nanoseconds()}, kDurationMax)};
+  Supervision settings{
+      .completion_max = std::min(Duration{task.max_completion_time().nanoseconds()}, kDurationMax)};
   if (task.has_check()) {
-    const auto check = terms_of("check", task.check());
+    const auto check = check_settings_of("check", task.check());
     TRY(check);
-    terms.status = *check;
+    settings.status = *check;
   }
   if (task.has_health_check()) {
-    const auto check = terms_of("health_check", task.health_check());
+    const auto check = check_settings_of("health_check", task.health_check());
     TRY(check);
-    terms.health = *check;
-    terms.health_grace = span_of(task.health_check().grace_period_seconds());
-    terms.failures_max = task.health_check().consecutive_failures();
+    settings.health = *check;
+    settings.health_grace = duration_of(task.health_check().grace_period_seconds());
+    settings.failures_max = task.health_check().consecutive_failures();
   }
-  return terms == Supervision() ? nullptr : make_ref(terms);
+  return settings == Supervision() ? nullptr : make_ref(settings);
 }
 
 void write(const CheckResult& result, wire::CheckStatusInfo& to) {

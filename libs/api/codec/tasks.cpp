@@ -35,18 +35,18 @@ tl::unexpected<Refusal> refuse_part(const std::string& part, const Refusal& refu
 }
 
 // Returns the role that `resources` are allocated to, which is the role of their offer. Returns
-// `standard` if they name no role.
-Text role_of(const Repeated<wire::Resource>& resources, const Text& standard) {
+// `default_role` if they name no role.
+Text role_of(const Repeated<wire::Resource>& resources, const Text& default_role) {
   for (const wire::Resource& resource : resources) {
     const std::string& role = resource.allocation_info().role();
     if (!role.empty()) return Text(role);
   }
-  return standard;
+  return default_role;
 }
 
 // Translates the resources of a task or an executor, and refuses unsupported disk settings. Disks
 // are checked here, because the agent's launcher never sees the tasks of custom executors.
-Result<Resources> requested(const Repeated<wire::Resource>& from) {
+Result<Resources> requested_resources(const Repeated<wire::Resource>& from) {
   for (const wire::Resource& resource : from) {
     if (!resource.has_disk()) continue;
     const fields::UnmetFields unmet(fields::Subject::Resource, resource.SerializePartialAsString());
@@ -55,7 +55,7 @@ Result<Resources> requested(const Repeated<wire::Resource>& from) {
   return resources(from);
 }
 
-Refusal no_terminal() {
+Refusal terminal_refusal() {
   return {"container.tty_info: only a command in a container of type MESOS can have a terminal"};
 }
 
@@ -70,7 +70,7 @@ Result<Text> description_of(const google::protobuf::MessageLite& message) {
 // Refuses `command.container`, the removed field in which old Mesos releases named the image. If it
 // were ignored like other unknown fields, the command would run directly on the host.
 template <class Info>
-Result<void> check_retired(const Info& info) {
+Result<void> check_removed_fields(const Info& info) {
   constexpr int kCommandContainer = 4;
   if (info.container().has_docker() || info.container().mesos().has_image()) return {};
   const google::protobuf::UnknownFieldSet& fields = info.command().unknown_fields();
@@ -94,10 +94,10 @@ Result<void> check_command(const wire::CommandInfo& command) {
 }
 
 Result<Ref<ExecutorInfo>> executor_info(const wire::ExecutorInfo& executor) {
-  auto taken = requested(executor.resources());
+  auto taken = requested_resources(executor.resources());
   if (!taken) return refuse_part("executor", taken.error());
-  if (executor.container().has_tty_info()) return refuse_part("executor", no_terminal());
-  if (auto valid = check_retired(executor); !valid) {
+  if (executor.container().has_tty_info()) return refuse_part("executor", terminal_refusal());
+  if (auto valid = check_removed_fields(executor); !valid) {
     return refuse("executor." + valid.error().message);
   }
   const bool custom = executor.type() != wire::ExecutorInfo::DEFAULT;
@@ -156,7 +156,7 @@ Result<void> check_docker(const wire::ContainerInfo& container) {
   return {};
 }
 
-Result<void> of_executor(Result<void> checked) {
+Result<void> prefix_executor_error(Result<void> checked) {
   if (checked) return checked;
   return refuse("executor." + checked.error().message);
 }
@@ -165,8 +165,8 @@ Result<void> check_program(const wire::ExecutorInfo& executor) {
   if (!executor.has_command()) {
     return refuse("executor.command: missing; expected the program of a custom executor");
   }
-  TRY(of_executor(check_secrets(executor.command())));
-  return of_executor(check_docker(executor.container()));
+  TRY(prefix_executor_error(check_secrets(executor.command())));
+  return prefix_executor_error(check_docker(executor.container()));
 }
 
 Result<void> check_start(const wire::TaskInfo& task) {
@@ -187,7 +187,7 @@ bool has_image(const wire::ContainerInfo& container) {
 Result<void> check_start(const wire::TaskInfo& task, const wire::ExecutorInfo& executor) {
   if (executor.type() != wire::ExecutorInfo::DEFAULT) return check_program(executor);
   TRY(check_secrets(task.command()));
-  if (!task.has_container()) return of_executor(check_docker(executor.container()));
+  if (!task.has_container()) return prefix_executor_error(check_docker(executor.container()));
   if (task.container().docker().image().empty() && has_image(executor.container())) return {};
   return check_docker(task.container());
 }
@@ -261,22 +261,22 @@ Result<Operation::Content> reserve(const wire::Offer::Operation::Reserve& from) 
   return Operation::Reserve{*std::move(source), *std::move(reserved)};
 }
 
-Result<Resources> single(const wire::Resource& resource) {
+Result<Resources> single_resource(const wire::Resource& resource) {
   Repeated<wire::Resource> list;
   *list.Add() = resource;
   return resources(list);
 }
 
 Result<Operation::Content> grow(const wire::Offer::Operation::GrowVolume& from) {
-  auto volume = single(from.volume());
+  auto volume = single_resource(from.volume());
   TRY(volume);
-  auto addition = single(from.addition());
+  auto addition = single_resource(from.addition());
   TRY(addition);
   return Operation::GrowVolume{*std::move(volume), *std::move(addition)};
 }
 
 Result<Operation::Content> shrink(const wire::Offer::Operation::ShrinkVolume& from) {
-  auto volume = single(from.volume());
+  auto volume = single_resource(from.volume());
   TRY(volume);
   auto subtract = quantity(from.subtract().value());
   TRY(subtract);
@@ -325,13 +325,13 @@ Text user_of(const wire::TaskInfo& task, const Text& user) {
 }  // namespace
 
 Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& defaults) {
-  auto taken = requested(task.resources());
+  auto taken = requested_resources(task.resources());
   TRY(taken);
-  TRY(check_retired(task));
+  TRY(check_removed_fields(task));
   if (!task.limits().empty()) TRY(check_limits(task, *taken));
   if (const wire::ContainerInfo& container = task.container(); container.has_tty_info()) {
     if (container.type() != wire::ContainerInfo::MESOS || !task.has_command())
-      return tl::unexpected(no_terminal());
+      return tl::unexpected(terminal_refusal());
     if (auto valid = check_window(container.tty_info()); !valid)
       return refuse("container." + valid.error().message);
   }
@@ -363,9 +363,9 @@ Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& 
   return make_ref(std::move(info));
 }
 
-Result<ReadOperations> read_operations(const Repeated<wire::Offer::Operation>& from,
-                                       const TaskDefaults& defaults) {
-  ReadOperations operations;
+Result<ParsedOperations> read_operations(const Repeated<wire::Offer::Operation>& from,
+                                         const TaskDefaults& defaults) {
+  ParsedOperations operations;
   operations.valid.reserve(static_cast<std::size_t>(from.size()));
   for (int i = 0; i < from.size(); ++i) {
     const wire::Offer::Operation& operation = from[i];

@@ -19,13 +19,13 @@ namespace meseta::api {
 // The operations of an ACCEPT call. An invalid task or operation does not affect the other ones. An
 // invalid task gets no resources and has the reason as its payload, and the master then refuses it
 // like any other invalid task. The whole call is refused only if an operation has an unknown type.
-struct ReadOperations {
+struct ParsedOperations {
   std::vector<Operation> valid;
   // The statuses of the invalid operations. If an operation has no id, the status message names its
   // type.
   std::vector<OperationStatus> refused;
 };
-[[nodiscard]] Result<ReadOperations> read_operations(
+[[nodiscard]] Result<ParsedOperations> read_operations(
     const Repeated<mesos::v1::Offer::Operation>& wire, const TaskDefaults& defaults);
 [[nodiscard]] Result<Operation::Content> read_operation(const mesos::v1::Offer::Operation& from);
 

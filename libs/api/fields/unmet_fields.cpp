@@ -47,14 +47,14 @@ void for_each_wire_field(std::string_view bytes, const Visit& visit) {
 
 // Returns true if the field has a value other than its default. The recursion is bounded, because
 // no message type in the table contains itself.
-bool asks_for_something(const FieldDescriptor& field, const WireField& given) {
+bool is_non_default(const FieldDescriptor& field, const WireField& given) {
   if (const auto* const type = field.message_type()) {
     // These two messages have an effect even if they are empty: CapabilityInfo drops all
     // capabilities, and TTYInfo requests a terminal.
     bool asks = type->name() == "CapabilityInfo" || type->name() == "TTYInfo";
     for_each_wire_field(given.bytes, [&](const WireField& part) {
       const FieldDescriptor* const known = type->FindFieldByNumber(part.number);
-      asks = asks || (known != nullptr && asks_for_something(*known, part));
+      asks = asks || (known != nullptr && is_non_default(*known, part));
     });
     return asks;
   }
@@ -86,7 +86,7 @@ void UnmetFields::search(const std::vector<WatchedField>& watched, std::string_v
     for (const WatchedField& node : watched) {
       if (node.field->number() != given.number) continue;
       if (node.row != nullptr && std::find(found_.begin(), found_.end(), &node) == found_.end() &&
-          (node.value ? *node.value == given.scalar : asks_for_something(*node.field, given))) {
+          (node.value ? *node.value == given.scalar : is_non_default(*node.field, given))) {
         found_.push_back(&node);
       }
       if (!node.parts.empty()) search(node.parts, given.bytes);

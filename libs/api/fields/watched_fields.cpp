@@ -73,12 +73,12 @@ std::vector<WatchedField> tree_of(Subject subject, const std::string& above) {
 
 const std::vector<WatchedField>& watched_fields(Subject subject) {
   struct Tree {
-    std::once_flag made;
+    std::once_flag built;
     std::vector<WatchedField> nodes;
   };
   static std::vector<Tree> trees(sections().size());
   Tree& tree = trees[static_cast<std::size_t>(subject)];
-  std::call_once(tree.made, [&] {
+  std::call_once(tree.built, [&] {
     const bool executor = subject == Subject::CustomExecutor || subject == Subject::DefaultExecutor;
     tree.nodes = tree_of(subject, executor ? "executor." : "");
   });

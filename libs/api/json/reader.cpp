@@ -304,7 +304,7 @@ Result<void> from_partial_json(std::string_view text, Message& message) {
   if (const auto error = parser.parse(text.data(), text.size()).get(document); error) {
     return refuse("invalid JSON: " + syntax_error(text, simdjson::error_message(error)));
   }
-  if (text.size() <= kShortTextMax && read_usual_json(document, message)) return {};
+  if (text.size() <= kShortTextMax && read_json_fast(document, message)) return {};
   return Reader().read_document(document, message);
 }
 

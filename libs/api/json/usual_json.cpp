@@ -65,7 +65,7 @@ class WireTranslator {
         double number = 0;
         if (json.get(number) != simdjson::SUCCESS) return false;
         Coded::WriteLittleEndian64ToArray(std::bit_cast<std::uint64_t>(number),
-                                          room(sizeof number));
+                                          make_room(sizeof number));
         size_ += sizeof number;
         return true;
       }
@@ -96,7 +96,7 @@ class WireTranslator {
     if (!put_members(json, type)) return false;
     const std::size_t length = size_ - begin;
     if (const std::size_t more = Coded::VarintSize64(length) - 1; more > 0) {
-      room(more);
+      make_room(more);
       std::memmove(buffer_.data() + begin + more, buffer_.data() + begin, length);
       size_ += more;
     }
@@ -129,18 +129,18 @@ class WireTranslator {
 
   void put_bytes(std::string_view bytes) {
     put_number(bytes.size());
-    std::memcpy(room(bytes.size()), bytes.data(), bytes.size());
+    std::memcpy(make_room(bytes.size()), bytes.data(), bytes.size());
     size_ += bytes.size();
   }
 
   void put_number(std::uint64_t number) {
-    std::uint8_t* const begin = room(kNumberBytesMax);
+    std::uint8_t* const begin = make_room(kNumberBytesMax);
     size_ += static_cast<std::size_t>(Coded::WriteVarint64ToArray(number, begin) - begin);
   }
 
   // Makes sure that the buffer has space for `bytes` more bytes, and returns the position at which
   // to write them.
-  std::uint8_t* room(std::size_t bytes) {
+  std::uint8_t* make_room(std::size_t bytes) {
     if (buffer_.size() - size_ < bytes) buffer_.resize(2 * (size_ + bytes));
     return buffer_.data() + size_;
   }
@@ -151,7 +151,7 @@ class WireTranslator {
 
 }  // namespace
 
-bool read_usual_json(const simdjson::dom::element& json, google::protobuf::Message& message) {
+bool read_json_fast(const simdjson::dom::element& json, google::protobuf::Message& message) {
   thread_local std::vector<std::uint8_t> wire;
   WireTranslator translator(wire);
   if (!translator.put_members(json, JsonType::of(message))) return false;

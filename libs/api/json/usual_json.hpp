@@ -14,7 +14,7 @@ namespace meseta::api {
 // Parses `json` into `message`, which must be empty. Returns false and leaves `message` empty if
 // the JSON does not have the usual form. Use this only for short texts, because the thread keeps
 // the buffer, and each nesting level may have to move the bytes inside that level.
-[[nodiscard]] bool read_usual_json(const simdjson::dom::element& json,
-                                   google::protobuf::Message& message);
+[[nodiscard]] bool read_json_fast(const simdjson::dom::element& json,
+                                  google::protobuf::Message& message);
 
 }  // namespace meseta::api

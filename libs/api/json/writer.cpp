@@ -134,27 +134,27 @@ bool take_further_value(std::string_view& wire, const JsonType::Field& field, Wi
 class JsonOutput {
  public:
   JsonOutput& operator+=(char character) {
-    if (used_ == part_.size()) flush();
-    part_[used_++] = character;
+    if (used_ == buffer_.size()) flush();
+    buffer_[used_++] = character;
     return *this;
   }
 
   JsonOutput& operator+=(std::string_view text) {
-    if (text.size() > part_.size() - used_) {
+    if (text.size() > buffer_.size() - used_) {
       flush() += text;
     } else {
-      used_ += text.copy(part_.data() + used_, text.size());
+      used_ += text.copy(buffer_.data() + used_, text.size());
     }
     return *this;
   }
 
   // Appends the buffered bytes to the result string, and returns that string.
-  std::string& flush() { return text_.append(part_.data(), std::exchange(used_, 0)); }
+  std::string& flush() { return text_.append(buffer_.data(), std::exchange(used_, 0)); }
 
  private:
   std::string text_;
   std::size_t used_ = 0;
-  std::array<char, 2'048> part_;
+  std::array<char, 2'048> buffer_;
 };
 
 bool needs_escapes(std::string_view text) {
@@ -166,8 +166,8 @@ bool needs_escapes(std::string_view text) {
 // the message for every field of its type would take twice as long.
 class Writer {
  public:
-  // If `standard` is true, infinity and NaN are written as strings. See to_standard_json().
-  Writer(JsonOutput& out, bool standard) : out_(out), standard_(standard) {}
+  // If `strict` is true, infinity and NaN are written as strings. See to_standard_json().
+  Writer(JsonOutput& out, bool strict) : out_(out), strict_(strict) {}
 
   // Writes one message as a JSON object. This relies on protobuf serializing the known fields in
   // the order of their numbers, followed by the unknown fields.
@@ -274,7 +274,7 @@ class Writer {
   void write_double(double number) {
     if (std::isfinite(number)) return write_number(number);
     const char* const name = std::isnan(number) ? "NaN" : number > 0 ? "Infinity" : "-Infinity";
-    out_ += standard_ ? json_quoted(name) : name;
+    out_ += strict_ ? json_quoted(name) : name;
   }
 
   void write_plain(std::string_view text) {
@@ -284,10 +284,10 @@ class Writer {
   }
 
   JsonOutput& out_;
-  bool standard_;
+  bool strict_;
 };
 
-std::string json_of(const Message& message, bool standard) {
+std::string json_of(const Message& message, bool strict) {
   constexpr std::size_t kShortWireMax = 1'024;
   boost::container::small_vector<char, kShortWireMax> wire(message.ByteSizeLong(),
                                                            boost::container::default_init);
@@ -295,7 +295,7 @@ std::string json_of(const Message& message, bool standard) {
   message.SerializeWithCachedSizesToArray(reinterpret_cast<std::uint8_t*>(wire.data()));
   JsonOutput out;
   if (wire.size() > kShortWireMax) out.flush().reserve(2 * wire.size());
-  Writer(out, standard).write({wire.data(), wire.size()}, JsonType::of(message));
+  Writer(out, strict).write({wire.data(), wire.size()}, JsonType::of(message));
   return std::move(out.flush());
 }
 

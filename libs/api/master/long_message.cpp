@@ -40,7 +40,7 @@ void LongMessage::begin_list(const char* field) {
 
 void LongMessage::add(const Message& entry) {
   begin_value(*levels_.back().list);
-  const std::string text = serialize_for_readers(entry, encoding_);
+  const std::string text = serialize_strict(entry, encoding_);
   if (encoding_ == Encoding::Protobuf) append(varint_text(text.size()));
   append(text);
 }
@@ -96,7 +96,7 @@ void LongMessage::begin_value(const Field& field) {
 
 void LongMessage::push(const google::protobuf::Descriptor* type, const Message* head) {
   levels_.push_back({.type = type, .length_piece = pieces_.size() - 1, .begin = size_});
-  const std::string text = head == nullptr ? "" : serialize_for_readers(*head, encoding_);
+  const std::string text = head == nullptr ? "" : serialize_strict(*head, encoding_);
   if (encoding_ == Encoding::Json)
     return append(text.empty() ? "{" : text.substr(0, text.size() - 1));
   pieces_.emplace_back();

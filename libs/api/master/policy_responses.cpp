@@ -13,10 +13,10 @@ namespace {
 namespace wire = mesos::v1;
 using wire::master::Response;
 
-std::string in_form(Response::Type type, Response& response,
-                    const google::protobuf::Message& content, ResponseForm form) {
+std::string serialize_as(Response::Type type, Response& response,
+                         const google::protobuf::Message& content, ResponseForm form) {
   response.set_type(type);
-  return form ? serialize_for_readers(response, *form) : to_standard_json(content);
+  return form ? serialize_strict(response, *form) : to_standard_json(content);
 }
 
 void write_machine_id(const Machine& machine, wire::MachineID& to) {
@@ -36,7 +36,7 @@ std::string roles_response(const std::map<Text, RoleDescription>& roles, Respons
     for (const std::string& id : role.frameworks) to.add_frameworks()->set_value(id);
     describe_scalars(role.allocated, {}, *to.mutable_resources());
   }
-  return in_form(Response::GET_ROLES, response, all, form);
+  return serialize_as(Response::GET_ROLES, response, all, form);
 }
 
 std::string weights_response(const std::map<Text, std::int64_t>& weights_milli, ResponseForm form) {
@@ -49,7 +49,7 @@ std::string weights_response(const std::map<Text, std::int64_t>& weights_milli, 
     to.set_weight(number_of(Quantity{milli}));
     if (!form) list += (list.empty() ? "" : ",") + to_standard_json(to);
   }
-  return form ? in_form(Response::GET_WEIGHTS, response, all, form) : "[" + list + "]";
+  return form ? serialize_as(Response::GET_WEIGHTS, response, all, form) : "[" + list + "]";
 }
 
 std::string quota_response(const std::vector<QuotaConfig>& quotas, ResponseForm form) {
@@ -74,7 +74,7 @@ std::string quota_response(const std::vector<QuotaConfig>& quotas, ResponseForm 
     older.set_role(quota.role.str());
     describe_scalars(guarantee, {}, *older.mutable_guarantee());
   }
-  return in_form(Response::GET_QUOTA, response, status, form);
+  return serialize_as(Response::GET_QUOTA, response, status, form);
 }
 
 std::string master_response(const MasterDescription& master, ResponseForm form) {
@@ -83,7 +83,7 @@ std::string master_response(const MasterDescription& master, ResponseForm form) 
   write_master(master.address, *to.mutable_master_info());
   to.set_start_time(seconds_of(master.started));
   to.set_elected_time(seconds_of(master.elected));
-  return in_form(Response::GET_MASTER, response, to, form);
+  return serialize_as(Response::GET_MASTER, response, to, form);
 }
 
 std::string schedule_response(const std::vector<MaintenanceWindow>& windows, ResponseForm form) {
@@ -94,7 +94,7 @@ std::string schedule_response(const std::vector<MaintenanceWindow>& windows, Res
     for (const Machine& machine : window.machines) write_machine_id(machine, *to.add_machine_ids());
     write_unavailability(window.unavailability, *to.mutable_unavailability());
   }
-  return in_form(Response::GET_MAINTENANCE_SCHEDULE, response, schedule, form);
+  return serialize_as(Response::GET_MAINTENANCE_SCHEDULE, response, schedule, form);
 }
 
 std::string maintenance_status_response(const std::vector<DrainingMachine>& draining,
@@ -106,15 +106,15 @@ std::string maintenance_status_response(const std::vector<DrainingMachine>& drai
     auto& to = *status.add_draining_machines();
     write_machine_id(machine, *to.mutable_id());
     for (const DrainingMachine::Answer& answer : answers) {
-      Said& said = *to.add_statuses();
-      said.set_status(Said::UNKNOWN);
-      if (answer.accepted) said.set_status(*answer.accepted ? Said::ACCEPT : Said::DECLINE);
-      said.mutable_framework_id()->set_value(answer.framework);
-      said.mutable_timestamp()->set_nanoseconds(answer.at.ns);
+      Said& offer_status = *to.add_statuses();
+      offer_status.set_status(Said::UNKNOWN);
+      if (answer.accepted) offer_status.set_status(*answer.accepted ? Said::ACCEPT : Said::DECLINE);
+      offer_status.mutable_framework_id()->set_value(answer.framework);
+      offer_status.mutable_timestamp()->set_nanoseconds(answer.at.ns);
     }
   }
   for (const Machine& machine : down) write_machine_id(machine, *status.add_down_machines());
-  return in_form(Response::GET_MAINTENANCE_STATUS, response, status, form);
+  return serialize_as(Response::GET_MAINTENANCE_STATUS, response, status, form);
 }
 
 }  // namespace meseta::api

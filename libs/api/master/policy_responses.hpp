@@ -26,7 +26,7 @@ struct RoleDescription {
   Quantities reserved;
   // True if the role is shown even when it has no allocated resources, for example because it has a
   // weight, a quota, or a framework that the client may see.
-  bool listed = false;
+  bool always_listed = false;
 };
 
 struct DrainingMachine {

@@ -95,7 +95,7 @@ void write_entry(const Operation::Content& content, const Text& role, wire::Offe
 
 std::string event_record(OperatorEvent::Type type, OperatorEvent& event, Encoding encoding) {
   event.set_type(type);
-  return with_size_line(serialize_for_readers(event, encoding));
+  return with_size_line(serialize_strict(event, encoding));
 }
 
 LongMessage begin_subscribed(Encoding encoding, Duration heartbeat_interval) {
@@ -157,7 +157,7 @@ void open_framework(const FrameworkDescription& framework, LongMessage& to) {
 
 void add_offer(const std::string& framework, const Offer& offer, LongMessage& to) {
   wire::Offer entry;
-  write_offer_terms(framework, offer, entry);
+  write_offer_fields(framework, offer, entry);
   describe(offer.resources, offer.role, *entry.mutable_resources());
   entry.mutable_allocation_info()->set_role(offer.role.str());
   to.add(entry);

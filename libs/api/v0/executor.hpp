@@ -31,7 +31,7 @@ struct FromExecutor {
   ExecutorCall call;
   // The reason why an invalid update was dropped from a Reregister message. Empty if none was
   // dropped.
-  std::string refused;
+  std::string refusal;
 };
 
 // Translates the v0 message of type `name`. `sender` holds the ids of the executor that has
@@ -62,6 +62,6 @@ class ToExecutor {
 // Returns the shutdown message for an unknown executor. It echoes none of the sender's ids, because
 // a sender could otherwise make the agent send arbitrary bytes to the port that the sender claims
 // as its own.
-[[nodiscard]] Message shutdown_stranger();
+[[nodiscard]] Message shutdown_unknown_executor();
 
 }  // namespace meseta::api::v0

@@ -86,7 +86,7 @@ Result<FromExecutor> executor_registration(FromExecutor::Kind kind,
     if (auto one = executor_update(update, read.ids)) {
       call.updates.push_back(std::get<ExecutorUpdate>(std::move(one->content)));
     } else {
-      read.refused = one.error().message;
+      read.refusal = one.error().message;
     }
   }
   read.call.content = std::move(call);

@@ -117,6 +117,6 @@ Message reconnect_executor(const ExecutorIds& ids) {
   return for_executor("ReconnectExecutor", message);
 }
 
-Message shutdown_stranger() { return {"mesos.internal.ShutdownExecutorMessage", ""}; }
+Message shutdown_unknown_executor() { return {"mesos.internal.ShutdownExecutorMessage", ""}; }
 
 }  // namespace meseta::api::v0

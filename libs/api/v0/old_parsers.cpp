@@ -8,7 +8,7 @@ namespace {
 
 using DiskSource = mesos::v1::Resource::DiskInfo::Source;
 
-bool is_later_disk(const mesos::v1::Resource& resource) {
+bool is_newer_disk_type(const mesos::v1::Resource& resource) {
   if (!resource.disk().has_source()) return false;
   const auto type = resource.disk().source().type();
   return type != DiskSource::PATH && type != DiskSource::MOUNT;
@@ -18,7 +18,7 @@ bool is_later_disk(const mesos::v1::Resource& resource) {
 // mutable_x() call adds a missing field with an empty value, which the master treats like a missing
 // field.
 void fit_resources(google::protobuf::RepeatedPtrField<mesos::v1::Resource>& all, Release release) {
-  all.erase(std::remove_if(all.begin(), all.end(), is_later_disk), all.end());
+  all.erase(std::remove_if(all.begin(), all.end(), is_newer_disk_type), all.end());
   for (mesos::v1::Resource& resource : all) {
     if (release < Release::From028 && resource.has_reservation()) {
       resource.mutable_reservation()->mutable_principal();

@@ -34,7 +34,7 @@ struct DriverCall {
   // For a Subscribe: true if the caller may take the framework over from another scheduler.
   bool force = false;
   // For a Subscribe: the reason why read_call() will refuse the call. Empty if there is none.
-  std::string_view fault;
+  std::string_view refusal;
   std::string bytes;  // The call as a serialized mesos.v1.scheduler.Call.
 };
 
@@ -52,7 +52,7 @@ struct DriverForm {
   std::string agent;
   Release release = Release::From022;
   bool classic = true;  // True if the driver registered with a classic message instead of a Call.
-  bool again = false;   // If true, Subscribed is written as a FrameworkReregisteredMessage.
+  bool reregisters = false;  // If true, Subscribed is written as a FrameworkReregisteredMessage.
 };
 
 // Returns the v0 messages for `message`. The list is empty if v0 has no equivalent.

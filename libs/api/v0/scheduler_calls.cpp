@@ -18,7 +18,7 @@ using V1Operation = mesos::v1::Offer::Operation;
 
 // The maximum number of tasks in one unparsable ACCEPT call that get a status update. Further tasks
 // get none.
-constexpr std::size_t kUnreadTasksMax = 100'000;
+constexpr std::size_t kUnparsedTasksMax = 100'000;
 
 // Copies string and message fields of `message` under new field numbers. Each pair in `numbers` has
 // the old and the new number. All other fields are dropped.
@@ -50,7 +50,7 @@ DriverCall v1_call(std::string_view framework, V1Call::Type type, int field = 0,
   return call;
 }
 
-DriverCall of_kind(DriverCall::Kind kind, DriverCall call) {
+DriverCall with_kind(DriverCall::Kind kind, DriverCall call) {
   call.kind = kind;
   return call;
 }
@@ -68,7 +68,7 @@ Result<DriverCall> v1_subscription(std::string_view content, std::optional<std::
 // Translates a RegisterFrameworkMessage. Its field 1 is `framework`.
 Result<DriverCall> from_register(std::string_view body) {
   auto call = v1_subscription(renumbered(body, {{1, 1}}), std::nullopt);
-  if (call && call->framework.valid()) call->fault = "Registering with 'id' already set";
+  if (call && call->framework.valid()) call->refusal = "Registering with 'id' already set";
   return call;
 }
 
@@ -77,7 +77,7 @@ Result<DriverCall> from_reregister(std::string_view body) {
   const auto failover = raw_field(body, 3).integer;
   if (!failover) return refuse("failover: missing");
   auto call = v1_subscription(renumbered(body, {{2, 1}}), failover);
-  if (call && !call->framework.valid()) call->fault = "Re-registering without an 'id'";
+  if (call && !call->framework.valid()) call->refusal = "Re-registering without an 'id'";
   return call;
 }
 
@@ -116,8 +116,9 @@ DriverCall from_addressed(std::string_view body, V1Call::Type type, int field) {
 
 Result<DriverCall> from_classic(std::string_view name, std::string_view body) {
   if (name == "StatusUpdateAcknowledgementMessage") {
-    return of_kind(bytes_in(body, 4).empty() ? DriverCall::Kind::Nothing : DriverCall::Kind::Other,
-                   from_addressed(body, V1Call::ACKNOWLEDGE, V1Call::kAcknowledgeFieldNumber));
+    return with_kind(
+        bytes_in(body, 4).empty() ? DriverCall::Kind::Nothing : DriverCall::Kind::Other,
+        from_addressed(body, V1Call::ACKNOWLEDGE, V1Call::kAcknowledgeFieldNumber));
   }
   if (name == "LaunchTasksMessage") return from_launch(body);
   if (name == "RegisterFrameworkMessage") return from_register(body);
@@ -140,10 +141,10 @@ Result<DriverCall> from_classic(std::string_view name, std::string_view body) {
                    renumbered(body, {{2, 1}}));
   }
   if (name == "UnregisterFrameworkMessage") {
-    return of_kind(DriverCall::Kind::Teardown, v1_call(framework, V1Call::TEARDOWN));
+    return with_kind(DriverCall::Kind::Teardown, v1_call(framework, V1Call::TEARDOWN));
   }
   if (name == "DeactivateFrameworkMessage") {
-    return of_kind(DriverCall::Kind::Deactivate, v1_call(framework, V1Call::UNKNOWN));
+    return with_kind(DriverCall::Kind::Deactivate, v1_call(framework, V1Call::UNKNOWN));
   }
   return refuse("unknown message; a master accepts only scheduler messages");
 }
@@ -191,11 +192,11 @@ Result<DriverCall> from_call(std::string_view body) {
   return call;
 }
 
-Operation::Launch unread_tasks(std::string_view accept, const Text& why) {
+Operation::Launch unparsed_tasks(std::string_view accept, const Text& why) {
   Operation::Launch launch;
   const auto add = [&](std::string_view task) {
     const std::string_view name = id_in(task, mesos::v1::TaskInfo::kTaskIdFieldNumber);
-    if (name.empty() || launch.tasks.size() == kUnreadTasksMax) return;
+    if (name.empty() || launch.tasks.size() == kUnparsedTasksMax) return;
     const AgentId agent = agent_id(id_in(task, mesos::v1::TaskInfo::kAgentIdFieldNumber));
     launch.tasks.push_back(make_ref(TaskInfo{.name = Text(name), .agent = agent, .payload = why}));
   };
@@ -209,18 +210,19 @@ Operation::Launch unread_tasks(std::string_view accept, const Text& why) {
 
 // Turns an ACCEPT call that cannot be parsed into a call that launches invalid tasks with the error
 // `why`. The offers and the filters are obtained by parsing the call again without its operations.
-Result<SchedulerCall> unread_accept(std::string_view bytes, const Text& why,
-                                    const DefaultsOf& defaults_of) {
+Result<SchedulerCall> unparsed_accept(std::string_view bytes, const Text& why,
+                                      const DefaultsOf& defaults_of) {
   const std::string_view accept = bytes_in(bytes, V1Call::kAcceptFieldNumber);
-  std::string terms = renumbered(accept, {{3, 3}});
+  std::string accept_fields = renumbered(accept, {{3, 3}});
   for_each_bytes(accept, V1Call::Accept::kOfferIdsFieldNumber, [&](std::string_view id) {
-    if (!bytes_in(id, 1).empty()) append_bytes(terms, V1Call::Accept::kOfferIdsFieldNumber, id);
+    if (!bytes_in(id, 1).empty())
+      append_bytes(accept_fields, V1Call::Accept::kOfferIdsFieldNumber, id);
   });
   const DriverCall bare = v1_call(bytes_in(bytes, V1Call::kFrameworkIdFieldNumber), V1Call::ACCEPT,
-                                  V1Call::kAcceptFieldNumber, terms);
+                                  V1Call::kAcceptFieldNumber, accept_fields);
   auto call = read_scheduler_call(bare.bytes, Encoding::Protobuf, defaults_of);
   TRY(call);
-  std::get<Accept>(call->content).operations.push_back({.content = unread_tasks(accept, why)});
+  std::get<Accept>(call->content).operations.push_back({.content = unparsed_tasks(accept, why)});
   call->refused.push_back({.state = OperationState::Error, .message = why});
   return call;
 }
@@ -287,12 +289,12 @@ Result<DriverCall> translate_call(std::string_view name, std::string_view body) 
 }
 
 Result<SchedulerCall> read_call(const DriverCall& call, const TaskDefaults& defaults) {
-  if (!call.fault.empty()) return refuse(std::string(call.fault));
+  if (!call.refusal.empty()) return refuse(std::string(call.refusal));
   const DefaultsOf defaults_of = [&](FrameworkId) { return defaults; };
   auto read = read_scheduler_call(call.bytes, Encoding::Protobuf, defaults_of);
   if (!read &&
       raw_field(call.bytes, V1Call::kTypeFieldNumber).integer == std::uint64_t{V1Call::ACCEPT}) {
-    read = unread_accept(call.bytes, Text(read.error().message), defaults_of);
+    read = unparsed_accept(call.bytes, Text(read.error().message), defaults_of);
   }
   TRY(read);
   // Check that translate_call() and the full parser agree. They can disagree if a field occurs

@@ -28,7 +28,7 @@ class DriverWriter {
       case V1Event::OFFERS:
         return offers(*event.mutable_offers());
       case V1Event::RESCIND:
-        return named("mesos.internal.RescindResourceOfferMessage", event.rescind());
+        return make_message("mesos.internal.RescindResourceOfferMessage", event.rescind());
       case V1Event::UPDATE:
         return update(*event.mutable_update()->mutable_status());
       case V1Event::FAILURE:
@@ -43,7 +43,7 @@ class DriverWriter {
   }
 
  private:
-  static Message named(const char* name, const google::protobuf::MessageLite& body) {
+  static Message make_message(const char* name, const google::protobuf::MessageLite& body) {
     return {name, body.SerializePartialAsString()};
   }
 
@@ -51,16 +51,16 @@ class DriverWriter {
     mesos::internal::TwoFields to;
     to.set_first(framework_);
     to.set_second(from.master_info().SerializePartialAsString());
-    return named(form_.again ? "mesos.internal.FrameworkReregisteredMessage"
-                             : "mesos.internal.FrameworkRegisteredMessage",
-                 to);
+    return make_message(form_.reregisters ? "mesos.internal.FrameworkReregisteredMessage"
+                                          : "mesos.internal.FrameworkRegisteredMessage",
+                        to);
   }
 
   // Returns a ResourceOffersMessage. Its field 1 has the offers, as in v1, and field 2 has one
   // agent pid per offer.
   [[nodiscard]] Message offers(V1Event::Offers& from) const {
     for (mesos::v1::Offer& offer : *from.mutable_offers()) fit(offer, form_.release);
-    Message to = named("mesos.internal.ResourceOffersMessage", from);
+    Message to = make_message("mesos.internal.ResourceOffersMessage", from);
     for (int i = 0; i < from.offers_size(); ++i) append_bytes(to.body, 2, form_.agent);
     return to;
   }
@@ -83,22 +83,22 @@ class DriverWriter {
     to.set_status(status.SerializePartialAsString());
     to.set_timestamp(status.timestamp());
     if (status.has_uuid() || form_.classic) to.set_uuid(status.uuid());
-    return named("mesos.internal.StatusUpdateMessage", message);
+    return make_message("mesos.internal.StatusUpdateMessage", message);
   }
 
   [[nodiscard]] Message failure(const V1Event::Failure& from) const {
-    if (!from.has_executor_id()) return named("mesos.internal.LostSlaveMessage", from);
+    if (!from.has_executor_id()) return make_message("mesos.internal.LostSlaveMessage", from);
     mesos::internal::ExitedExecutor to;
     set_ids(from, to);
     to.set_status(from.has_status() ? from.status() : -1);
-    return named("mesos.internal.ExitedExecutorMessage", to);
+    return make_message("mesos.internal.ExitedExecutorMessage", to);
   }
 
   [[nodiscard]] Message data(const V1Event::Message& from) const {
     mesos::internal::FrameworkData to;
     set_ids(from, to);
     to.set_data(from.data());
-    return named("mesos.internal.ExecutorToFrameworkMessage", to);
+    return make_message("mesos.internal.ExecutorToFrameworkMessage", to);
   }
 
   template <class From, class To>

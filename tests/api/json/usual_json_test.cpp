@@ -20,7 +20,7 @@ bool is_usual(const std::string& text, const Message& type) {
   simdjson::dom::element json;
   if (parser.parse(text).get(json) != simdjson::SUCCESS) return false;
   const std::unique_ptr<Message> usual(type.New());
-  if (!read_usual_json(json, *usual)) {
+  if (!read_json_fast(json, *usual)) {
     EXPECT_EQ(usual->ByteSizeLong(), 0U) << text;
     return false;
   }

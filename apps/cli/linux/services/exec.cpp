@@ -174,7 +174,7 @@ Result<int> run_session(const Flags& flags) {
   ExecInput input(options);
   const auto session = exec_session(flags);
   TRY(session);
-  api::SessionCommand command{.words = flags.command(), .user = flags.get("user").value_or("")};
+  api::SessionCommand command{.argv = flags.command(), .user = flags.get("user").value_or("")};
   if (options.terminal) {
     command.terminal = own_window();
     if (const char* const type = std::getenv("TERM")) command.terminal_type = type;

@@ -54,8 +54,9 @@ ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise)
   config.is_executor = !task.command;
   if (auto command = api::command_of(task)) {
     if (!command->program.empty()) command->argv.front() = command->program;
-    config.command = std::move(command->by_image ? command->words : command->argv);
-    config.by_image = command->by_image;
+    config.command =
+        std::move(command->uses_image_command ? command->entrypoint_args : command->argv);
+    config.by_image = command->uses_image_command;
   }
   for (const CheckPurpose purpose : {CheckPurpose::Status, CheckPurpose::Health}) {
     if (task.supervision && task.supervision->check(purpose).kind == CheckKind::Command) {

@@ -184,7 +184,7 @@ Result<void> Containerizers::check_programs(const std::string& names, const std:
 Result<Containerizers::Accepted> Containerizers::prepare(
     const ContainerConfig& container, const api::fields::UnmetFields& fields) const {
   TRY(fields.check());
-  if (!container.wants.impossible.empty()) return refuse(container.wants.impossible);
+  if (!container.wants.problem.empty()) return refuse(container.wants.problem);
   if (refuses_agent_pid_namespace_) TRY(check_leaves_agent_pid_namespace(container));
   std::string why;
   for (Containerizer* const each : tried_) {

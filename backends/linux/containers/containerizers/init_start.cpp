@@ -160,7 +160,7 @@ Result<void> InitStart::write_plan() {
          std::filesystem::path(launch.folder.path()).parent_path().filename(), "--headroom",
          std::to_string(launch.sandboxes.headroom_milli), "--kept-fetched",
          std::filesystem::absolute(launch.sandboxes.fetch_cache, error)});
-    plan.by_image = launch.command.by_image;
+    plan.by_image = launch.command.uses_image_command;
     plan.replaces_command = std::ranges::any_of(launch.container.labels, [](const auto& label) {
       return label.first == api::kReplacesCommandLabel && label.second == "true";
     });
@@ -185,7 +185,7 @@ std::vector<std::string> InitStart::arguments() const {
                              init_protocol::kWithTimes;
   std::vector<std::string> all{init, launch.folder.path(), to_string(launch.container.owner), life,
                                output};
-  const auto& words = plan.by_image ? launch.command.words : launch.command.argv;
+  const auto& words = plan.by_image ? launch.command.entrypoint_args : launch.command.argv;
   // An empty argument takes the place of the program's name.
   if (plan.by_image) all.emplace_back();
   all.insert(all.end(), words.begin(), words.end());

@@ -67,7 +67,7 @@ void ContainerLauncher::check(NodeId agent, const RunTask& run, CheckPurpose pur
   if (!check) return answer(std::nullopt);
   // A checkpointed task is stored without its sensitive check command, and an empty command would
   // always pass. So the command is read from the container's secret files.
-  if (check->command.is_secret && check->command.words.empty()) {
+  if (check->command.is_secret && check->command.entrypoint_args.empty()) {
     check->command.argv = secret_health_argv(task->second.folder.path());
     if (check->command.argv.empty()) return answer(std::nullopt);
   }

@@ -48,7 +48,7 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
   if (!launch) {
     return report(key, {.how = ContainerEnd::How::Unlaunchable, .message = launch.error().message});
   }
-  if (launch->launch.command.is_secret) secret_words_[key] = launch->launch.command.words;
+  if (launch->launch.command.is_secret) secret_words_[key] = launch->launch.command.entrypoint_args;
   ContainerConfig& container = launch->launch.container;
   container.id = new_secret();
   ParentSandboxes& parents = agents_.at(agent).parents;

@@ -277,7 +277,7 @@ void SchedulerGate::Session::send_now(const Body& message) {
 
 void SchedulerGate::Session::send_update(StatusUpdate status) {
   const bool its_own = status.details && status.details->said.valid();
-  if (status.state == TaskState::Killing && !subscriber_.format.killing &&
+  if (status.state == TaskState::Killing && !subscriber_.format.supports_killing &&
       !(its_own && parses_killing())) {
     if (status.uuid.valid()) return deliver(Ack{status.agent, status.task, status.uuid});
     // An update without a uuid answers RECONCILE, so it cannot be skipped. Report the task as

@@ -37,7 +37,8 @@ void add_discovered(const Page& page, const ShownTask& task, DiscoveredServices&
     return;
   }
   ++service.launched;
-  if (task.state == TaskState::Running && last.healthy.value_or(!names.checked)) ++service.healthy;
+  if (task.state == TaskState::Running && last.healthy.value_or(!names.has_health_check))
+    ++service.healthy;
   if (!names.version.empty() && service.versions.size() < kDiscoveredVersionsMax)
     service.versions.emplace(names.version);
 }
@@ -54,7 +55,7 @@ void write_discovered(const DiscoveredService& service, JsonWriter& json) {
   write_time("timestamp", service.ended->at, json);
   if (service.ended->healthy) json.key("healthy").boolean(*service.ended->healthy);
   write_source_and_reason(*service.ended, json);
-  json.key("message").text(api::status_message(service.ended->known));
+  json.key("message").text(api::status_message(service.ended->partial_status));
   json.close();
 }
 

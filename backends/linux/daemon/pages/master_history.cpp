@@ -97,7 +97,7 @@ void MasterHistory::note_victim(const KillTask& kill, Time now) {
   if (std::exchange(known.preemption, kill.preemption) || !keeps_news_) return;
   StatusDetails details;
   details.healthy = known.changes.back().healthy;
-  details.known = known.changes.back().known;
+  details.known = known.changes.back().partial_status;
   news_.push_back({.kind = MasterNews::Kind::TaskUpdated,
                    .framework = master_.frameworks()[owner].info,
                    .task = task.info,
@@ -207,7 +207,7 @@ void MasterHistory::note_reported(const RegisterAgent& message) {
     if (reached == nullptr && task.since == Time{}) continue;
     if (reached != nullptr) {
       const StateChange& last = changes(task.framework, task.task->name).back();
-      if (last.state != task.state || !last.known.empty() || !task.details) continue;
+      if (last.state != task.state || !last.partial_status.empty() || !task.details) continue;
     }
     StateChange present = reached == nullptr ? StateChange{.state = task.state, .at = task.since}
                                              : changes(task.framework, task.task->name).back();
@@ -218,13 +218,13 @@ void MasterHistory::note_reported(const RegisterAgent& message) {
         present.reason = earlier.reason;
       } else if (is_new && !is_terminal(earlier.state)) {
         // Copy the details to the earlier states too, because tools look for the container in them.
-        if (task.details) earlier.known = task.details->known;
+        if (task.details) earlier.partial_status = task.details->known;
         note_state({task.framework, task.task->name}, earlier);
       }
     }
     if (task.details) {
       present.healthy = task.details->healthy;
-      present.known = task.details->known;
+      present.partial_status = task.details->known;
     }
     note_state({task.framework, task.task->name}, present);
   }

@@ -68,7 +68,8 @@ void MasterReader::show(const FrameworkRecord& owner, const api::TaskDescription
   if (!hides_details(owner)) return write(task);
   const TaskInfo info = api::task_for_other_teams(task.info);
   std::vector<api::StateChange> changes(task.changes.begin(), task.changes.end());
-  for (api::StateChange& one : changes) one.known = api::status_for_other_teams(one.known);
+  for (api::StateChange& one : changes)
+    one.partial_status = api::status_for_other_teams(one.partial_status);
   write({task.framework, info, task.state, task.role, task.user, changes, task.status_uuid,
          task.status_state});
 }
@@ -177,9 +178,10 @@ std::vector<QuotaConfig> MasterReader::quotas() const {
 
 MasterReader::Roles MasterReader::configured_roles() const {
   Roles all;
-  for (const auto& [role, milli] : weights()) all[role] = {.weight_milli = milli, .listed = true};
-  for (const QuotaConfig& quota : quotas()) all[quota.role].listed = true;
-  for (const Text& role : info_.roles.names) all[role].listed = true;
+  for (const auto& [role, milli] : weights())
+    all[role] = {.weight_milli = milli, .always_listed = true};
+  for (const QuotaConfig& quota : quotas()) all[quota.role].always_listed = true;
+  for (const Text& role : info_.roles.names) all[role].always_listed = true;
   return all;
 }
 
@@ -198,7 +200,7 @@ void MasterReader::add_to_roles(const FrameworkRecord& framework, Roles& roles) 
   }
   for (const Text& role : its) {
     roles[role].frameworks.push_back(known_as(framework.id, framework.info));
-    roles[role].listed = true;
+    roles[role].always_listed = true;
   }
 }
 
@@ -214,7 +216,8 @@ MasterReader::Roles MasterReader::roles() const {
   for (const Slot slot : master_.frameworks().ordered())
     add_to_roles(master_.frameworks()[slot], all);
   std::erase_if(all, [&](const auto& one) {
-    return !view_.sees_role(one.first) || (!one.second.listed && one.second.allocated.empty());
+    return !view_.sees_role(one.first) ||
+           (!one.second.always_listed && one.second.allocated.empty());
   });
   add_ancestors(all);
   std::erase_if(all, [&](const auto& one) { return !view_.sees_role(one.first); });
@@ -224,7 +227,7 @@ MasterReader::Roles MasterReader::roles() const {
 void MasterReader::add_ancestors(Roles& roles) {
   for (const auto& [name, role] : roles) {
     for (auto above = parent(name.view()); !above.empty(); above = parent(above))
-      roles[Text(above)].listed = true;
+      roles[Text(above)].always_listed = true;
   }
 }
 

@@ -100,8 +100,8 @@ void write_roles(const Page& page) {
   page.steps.once([&page, roles, loans, ports] {
     std::erase_if(*roles, [&](const auto& one) {
       const auto& [name, role] = one;
-      const bool known = role.listed || !role.reserved.empty() || ports->of(name).reserved > 0 ||
-                         loans->contains(name);
+      const bool known = role.always_listed || !role.reserved.empty() ||
+                         ports->of(name).reserved > 0 || loans->contains(name);
       return !known || !page.view.sees_role(name);
     });
     MasterReader::add_ancestors(*roles);

@@ -72,11 +72,12 @@ void write_statuses(const std::vector<TaskState>& states, std::span<const api::S
       if (found->at != Time{}) write_time("timestamp", found->at, json);
       if (found->healthy) json.key("healthy").boolean(*found->healthy);
       write_source_and_reason(*found, json);
-      if (messages) json.key("message").text(api::status_message(found->known));
+      if (messages) json.key("message").text(api::status_message(found->partial_status));
       // Tools look for the container in a task's first status. Mesos has no status for
       // TASK_STAGING, so give this status the fields of the next one.
       if (state == TaskState::Staging && found + 1 != changes.end()) ++found;
-      if (std::exchange(known, found->known) != found->known) fields = api::status_fields(known);
+      if (std::exchange(known, found->partial_status) != found->partial_status)
+        fields = api::status_fields(known);
       write_fields(fields, json);
     }
     json.close();
@@ -102,7 +103,7 @@ api::StateChange latest_change(const Page& page, const ShownTask& task) {
   if (found == past.changes.end()) return {.state = task.state};
   api::StateChange change = *found;
   if (page.state.hides_details(task.framework))
-    change.known = api::status_for_other_teams(change.known);
+    change.partial_status = api::status_for_other_teams(change.partial_status);
   return change;
 }
 
@@ -113,7 +114,8 @@ void write_task(const Page& page, const ShownTask& task, bool details) {
   Past past = past_of(page, task);
   if (details && rank.preemption && !past.changes.empty()) {
     past.reported = std::vector(past.changes.begin(), past.changes.end());
-    past.reported.back().known = api::with_preemption(past.reported.back().known, *rank.preemption);
+    past.reported.back().partial_status =
+        api::with_preemption(past.reported.back().partial_status, *rank.preemption);
     past.reported.back().reason = StatusReason::ContainerPreempted;
     past.changes = past.reported;
   }

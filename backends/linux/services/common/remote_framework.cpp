@@ -106,7 +106,8 @@ void RemoteFramework::handle(const Event& event, Time now, Outbox& out) {
 
 void RemoteFramework::flush() {
   if (unsent_.empty()) return;
-  for (std::string& call : unsent_.take(codec_.write_mark())) subscription_->send(std::move(call));
+  for (std::string& call : unsent_.take(codec_.write_marker()))
+    subscription_->send(std::move(call));
 }
 
 void RemoteFramework::send_message(MessageToExecutor message) {
@@ -177,7 +178,7 @@ void RemoteFramework::receive(const std::string& record) {
   }
   if (const auto* const told = std::get_if<MessageToFramework>(&*message); told != nullptr && hear_)
     return hear_(*told);
-  if (api::FrameworkCodec::answers_mark(*message)) {
+  if (api::FrameworkCodec::answers_marker(*message)) {
     unsent_.mark_answered();
     active_ = true;
     return reactor_.turn();

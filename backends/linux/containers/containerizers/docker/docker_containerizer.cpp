@@ -45,9 +45,10 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   });
   // As in Mesos, the agent's variables override those of the command.
   std::swap(launch.variables, launch.command.environment);
-  if (launch.command.is_secret && !launch.command.words.empty()) {
-    launch.command.environment.push_back(keeper_protocol::kSecretCommandVariable +
-                                         ("=" + json_array(launch.command.words, json_quoted)));
+  if (launch.command.is_secret && !launch.command.entrypoint_args.empty()) {
+    launch.command.environment.push_back(
+        keeper_protocol::kSecretCommandVariable +
+        ("=" + json_array(launch.command.entrypoint_args, json_quoted)));
   }
   // The task's variables can be secret, so they are passed in meseta-docker's environment. They are
   // not in the request, which is stored on disk with the plan.

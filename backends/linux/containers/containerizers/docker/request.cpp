@@ -67,7 +67,8 @@ Result<DockerRequest> docker_request(const ContainerConfig& container, const api
   body.top.put("Labels", kAgentLabel, json_quoted(agent_label(folders.work)));
   body.top.put("Labels", kFolderLabel, json_quoted(container.id + " " + folders.task));
   if (command.shell) body.top.set_texts("Entrypoint", {"/bin/sh", "-c"});
-  if (!command.words.empty() && !command.is_secret) body.top.set_texts("Cmd", command.words);
+  if (!command.entrypoint_args.empty() && !command.is_secret)
+    body.top.set_texts("Cmd", command.entrypoint_args);
   if (!options.images.empty()) body.order(keeper_protocol::kImages, options.images);
   if (!options.registry.empty()) body.order(keeper_protocol::kRegistry, options.registry);
   set_resources(container, options, body.host);

@@ -172,7 +172,7 @@ Result<void> set_volumes(const ContainerConfig& container, const std::string& in
                          DockerBody& body) {
   add_mount(container.sandbox, inside, false, body.host);
   const bool has_lasting_mounts = std::ranges::any_of(container.labels, [](const auto& label) {
-    return label.first == api::kLastingMountsLabel && label.second == "true";
+    return label.first == api::kPersistentMountsLabel && label.second == "true";
   });
   std::string driver;
   for (const Volume& volume : container.wants.volumes) {

@@ -83,7 +83,8 @@ void AgentApi::serve(const HttpRequest& request, const std::shared_ptr<HttpExcha
   if (options_.daemon_calls.handle(request, *encodings, exchange)) return;
   if (auto no = options_.daemon_calls.access().refusal(accounts::Need::Read, request))
     return exchange->answer(*no);
-  if (!call->unsupported.empty()) return exchange->answer(refused(501, call->unsupported));
+  if (!call->unsupported_reason.empty())
+    return exchange->answer(refused(501, call->unsupported_reason));
   show(*call, request, encodings->answer, exchange);
 }
 

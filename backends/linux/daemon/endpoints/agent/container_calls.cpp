@@ -51,7 +51,8 @@ void ContainerCalls::handle(const api::AgentCall& call, NodeId agent, const Http
                             const Exchange& exchange) {
   const auto caller = access_.authenticate(request);
   if (!caller) return exchange->answer(caller.error());
-  if (!call.unsupported.empty()) return exchange->answer(refused(501, call.unsupported));
+  if (!call.unsupported_reason.empty())
+    return exchange->answer(refused(501, call.unsupported_reason));
   if (call.type == ContainerCallType::AttachInput) {
     return exchange->answer(refused(
         415, "ATTACH_CONTAINER_INPUT is a stream: expected Content-Type: application/recordio"));
@@ -71,7 +72,7 @@ void ContainerCalls::handle(const api::AgentCall& call, NodeId agent, const Http
       answer_launch(weak.lock(), *format, exchange);
     };
   } else if (call.type == ContainerCallType::Wait) {
-    answer_at_end(*container, call.older_form, format->encoding, exchange);
+    answer_at_end(*container, call.legacy_nested, format->encoding, exchange);
   } else if (call.type == ContainerCallType::AttachOutput) {
     feed_of(container)->add(*exchange, *format);
   } else if (container->kind == NamedContainer::Kind::Task) {

@@ -153,7 +153,7 @@ void StateSnapshot::write_task(const Task& task) {
   const auto cause = master_history_.preemption(task.owner->id, task.info->name, task.state);
   if (cause && !shown.changes.empty()) {
     reported = std::vector(shown.changes.begin(), shown.changes.end());
-    reported.back().known = api::with_preemption(reported.back().known, *cause);
+    reported.back().partial_status = api::with_preemption(reported.back().partial_status, *cause);
     reported.back().reason = StatusReason::ContainerPreempted;
     shown.changes = reported;
   }

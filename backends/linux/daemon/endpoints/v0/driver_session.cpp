@@ -24,7 +24,7 @@ DriverSession::DriverSession(Options options, const Messenger::Incoming& message
       form_{.master = message.to.str(),
             .agent = options_.agent_pid,
             .classic = message.name != api::v0::kCallName,
-            .again = options_.again},
+            .reregisters = options_.again},
       asked_(std::get<Subscribe>(call.content).framework),
       heard_(call.framework.valid()) {
   open_link(call.framework.valid());
@@ -133,7 +133,7 @@ void DriverSession::subscribe_again(const DriverCall& call) {
     // framework makes the master take those offers back.
     deliver(DeactivateFramework{});
     deactivated_ = false;
-    form_.again = !call.force;
+    form_.reregisters = !call.force;
   }
   subscribe(*std::move(read));
 }
@@ -158,7 +158,8 @@ void DriverSession::answered(const Body& message) {
   const std::optional<Awaited> call = std::exchange(awaited_, std::nullopt);
   if (!call) return;
   set_info(call->info, call->format);
-  const bool capable = call->format.killing || call->format.multi_role || info().partition_aware;
+  const bool capable =
+      call->format.supports_killing || call->format.multi_role || info().partition_aware;
   form_.release = capable ? api::v0::Release::From028 : api::v0::release_of(origin_.oldest);
   if (!call->is_update) {
     if (copies(message) > 0) {

@@ -23,7 +23,7 @@ ExecutorLink::ExecutorLink(const Host& host, Messenger& messenger, EventLog& log
 void ExecutorLink::receive(const Messenger::Incoming& incoming, api::v0::FromExecutor message) {
   incoming_ = messenger_.keep(incoming);
   connection_ = incoming.connection;
-  if (!message.refused.empty()) messenger_.drop(incoming, message.refused);
+  if (!message.refusal.empty()) messenger_.drop(incoming, message.refusal);
   auto* const call = std::get_if<SubscribeExecutor>(&message.call.content);
   if (call == nullptr) {
     if (!writer_) return messenger_.drop(incoming, "the executor has not reregistered yet");

@@ -104,7 +104,7 @@ void ExecutorReceiver::turn_away(const Messenger::Incoming& incoming, const std:
   // With --v0-networks, another machine can send messages under the pid of a real executor. Do not
   // send ShutdownExecutor in that case, because it would stop the real executor.
   const bool claimed = !incoming.local && incoming.peer_ip != incoming.from.ip;
-  if (!claimed) messenger_.send(incoming.to, incoming.from, api::v0::shutdown_stranger());
+  if (!claimed) messenger_.send(incoming.to, incoming.from, api::v0::shutdown_unknown_executor());
 }
 
 const CustomExecutor* ExecutorReceiver::find(const api::v0::ExecutorIds& ids) const {
