@@ -54,8 +54,8 @@ class RunningTasks final : public Checker {
     const auto* const wants = dynamic_cast<const WantsTasks*>(&policy);
     if (wants == nullptr || wants->wanted_tasks() == 0) return {};
     Headcount headcount = headcount_;
-    headcount.want(world.start(), wants->wanted_tasks());
-    return headcount.until(world.end()).outage;
+    headcount.set_wanted(world.start(), wants->wanted_tasks());
+    return headcount.figures_until(world.end()).outage;
   }
 
  private:

@@ -21,7 +21,7 @@ SimJobs::SimJobs(Options options, World& world, const ProcessControl& control,
       costs_(costs),
       doer_(launcher.agenda().enroll(*this)) {}
 
-void SimJobs::meet(std::uint32_t agent, AgentId id) {
+void SimJobs::add_agent(std::uint32_t agent, AgentId id) {
   const auto& table = world_.leader()->agents();
   const Slot slot = table.find(id);
   if (agent >= agents_.size()) {
@@ -39,14 +39,14 @@ void SimJobs::meet(std::uint32_t agent, AgentId id) {
   if (node.valid() && std::exchange(known.node, node) != node) numbers_[node] = agent;
   if (node.valid() && world_.dispatcher().alive(node)) return;
   numbers_.erase(node);
-  lose(agent);
+  lose_agent(agent);
   tell_framework(agent);
 }
 
 void SimJobs::vanish(NodeId node) {
   const auto known = numbers_.extract(node);
   if (!known) return;
-  lose(known.mapped());
+  lose_agent(known.mapped());
   tell_framework(known.mapped());
 }
 
@@ -68,7 +68,7 @@ Time SimJobs::after(Time from, Duration span) const {
   return std::max(from, clock_.global(node, clock_.local(node, from) + span));
 }
 
-void SimJobs::lose(std::uint32_t agent) {
+void SimJobs::lose_agent(std::uint32_t agent) {
   if (!down_.insert(agent).second) return;
   const std::set<std::uint32_t> one{agent};
   for (auto& [id, job] : jobs_) {
@@ -79,12 +79,12 @@ void SimJobs::lose(std::uint32_t agent) {
     // If the job ends at this very instant, its final state is reported, because the framework may
     // count that end before it learns that the agent is lost.
     const auto state = job.ends <= world_.now() ? std::optional(job.state) : std::nullopt;
-    for (const Piece& piece : job.pieces.take_out(one)) end(job, piece, state);
+    for (const Piece& piece : job.pieces.take_on_agents(one)) end(job, piece, state);
   }
 }
 
 void SimJobs::drop(Job& job, const std::set<std::uint32_t>& agents) {
-  for (const Piece& piece : job.pieces.take_out(agents)) {
+  for (const Piece& piece : job.pieces.take_on_agents(agents)) {
     for (std::uint32_t i = 0; !options_.joins && i < piece.tasks(); ++i) {
       census_.refused(options_.framework, *job.tasks[piece.task + i], TaskState::Lost);
     }
@@ -158,7 +158,7 @@ void SimJobs::for_runs(const Job& job, const Piece& piece, Act act) const {
   const FrameworkId framework = world_.framework_id(options_.framework);
   const std::uint32_t copies = options_.joins ? piece.tasks() : 1;
   for (std::uint32_t i = 0; i < piece.tasks(); i += copies) {
-    const NodeId node = agents_[piece.agent + i / piece.each].node;
+    const NodeId node = agents_[piece.agent + i / piece.tasks_per_agent].node;
     act(LaunchWatch::Run{.place = launcher_.place_of(node),
                          .agent = node,
                          .framework = framework,
@@ -204,12 +204,12 @@ void SimJobs::occupy(const Job& job, const Piece& piece, bool takes) {
     const std::optional<std::uint32_t> full = capacity_.take(piece, *task.resources);
     if (!full) return;
     return checkers_.violated(now, agents_[*full].node,
-                              "capacity: " + std::to_string(piece.each) + " tasks of job " +
-                                  task.name.str() +
+                              "capacity: " + std::to_string(piece.tasks_per_agent) +
+                                  " tasks of job " + task.name.str() +
                                   " run on an agent that has no capacity for them");
   }
   const TaskInfo together{.name = task.name,
-                          .resources = make_ref(times(*task.resources, piece.each))};
+                          .resources = make_ref(times(*task.resources, piece.tasks_per_agent))};
   LaunchWatch::Run run{.framework = world_.framework_id(options_.framework),
                        .task = together,
                        .started = job.started};

@@ -30,8 +30,8 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   struct Options {
     std::uint32_t framework = 0;
     bool joins = false;
-    // True if only this framework's tasks run in the cluster, and meet() is called for the agents
-    // in the order of their numbers.
+    // True if only this framework's tasks run in the cluster, and add_agent() is called for the
+    // agents in the order of their numbers.
     bool alone = false;
   };
 
@@ -40,8 +40,8 @@ class SimJobs final : public JobHost, private Agenda::Doer {
           SimLauncher& launcher, Checkers& checkers, Census& census, MasterCosts& costs);
 
   [[nodiscard]] bool joins_tasks() const override { return options_.joins; }
-  void meet(std::uint32_t agent, AgentId id) override;
-  void lose(std::uint32_t agent) override;
+  void add_agent(std::uint32_t agent, AgentId id) override;
+  void lose_agent(std::uint32_t agent) override;
   void run(std::uint32_t job, const JobPieces& pieces, std::vector<Ref<TaskInfo>> tasks,
            Duration delay) override;
   void kill(std::uint32_t job, Duration delay) override;
@@ -102,9 +102,9 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   Census& census_;
   MasterCosts& costs_;
   Agenda::DoerId doer_;
-  std::vector<Agent> agents_;  // Indexed by the number that meet() was given for the agent.
+  std::vector<Agent> agents_;  // Indexed by the number that add_agent() was given for the agent.
   std::map<NodeId, std::uint32_t> numbers_;
-  // The numbers of the agents that are lost. meet() removes an agent from this set.
+  // The numbers of the agents that are lost. add_agent() removes an agent from this set.
   std::set<std::uint32_t> down_;
   // The jobs by id. Each preempted task becomes a separate entry, whose id is greater than the id
   // of any real job.

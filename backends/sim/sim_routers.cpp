@@ -98,7 +98,7 @@ void SimRouters::tell_scheduler(Time now) {
       if (const auto same = others.find(name); same != others.end() && same->second == entry)
         continue;
       const auto kind = static_cast<std::uint32_t>(Driver::AlarmKind::Policy);
-      world_.loop().post(node, Alarm{kind, route_news(*entry, is_routed)}, now);
+      world_.loop().post(node, Alarm{kind, route_update(*entry, is_routed)}, now);
     }
   }
   told_ = routed_;

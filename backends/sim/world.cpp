@@ -97,18 +97,18 @@ World::World(const Scenario& scenario, Census& census, Options options)
       series_(options_.start, options_.look_interval) {
   if (scenario.detail == Scenario::Detail::Placement) {
     CHECK(!options_.thorough && options_.host == nullptr);
-    cast_.leave_out_reconciliation();
+    cast_.disable_reconciliation();
     direct_ = std::make_shared<DirectSimulation>(
         DirectSimulation::Parts{scenario, cast_, census, loop_, clock_, network_, launcher_.usage(),
                                 checkers_},
         choices_);
     const ProcessControl& control = *this;
     for (std::uint32_t i = 0; i < cast_.count(Boot::Role::Scheduler); ++i) {
-      const JobWay way = way_of_jobs(scenario, cast_.spec(i));
-      if (way == JobWay::Tasks) continue;
+      const JobMode way = job_mode_of(scenario, cast_.spec(i));
+      if (way == JobMode::Tasks) continue;
       const SimJobs::Options jobs{.framework = i,
                                   .joins = options_.joins_tasks && !has_rules(scenario),
-                                  .alone = way == JobWay::Blocks};
+                                  .alone = way == JobMode::Blocks};
       jobs_.push_back(std::make_shared<SimJobs>(jobs, *this, control, clock_, launcher_, checkers_,
                                                 census_, network_.master_costs()));
       census_.host_jobs(i, jobs_.back());
@@ -205,7 +205,7 @@ void World::begin() {
                                             faults_->troubles());
     if (options_.thorough) checkers_.own(std::make_unique<RouteChecker>(*this, *routers_));
   }
-  if (!hands_over(scenario_)) return;
+  if (!has_leader_failover(scenario_)) return;
   std::function<void()> check;
   if (options_.thorough) {
     auto checker =
@@ -410,8 +410,8 @@ void World::charge_calls() {
 
 void World::after_turn() {
   if (limited_) charge_calls();
-  if (cast_.chained()) {
-    for (const std::uint32_t framework : cast_.take_unaware()) {
+  if (cast_.has_job_chains()) {
+    for (const std::uint32_t framework : cast_.take_frameworks_to_wake()) {
       const NodeId node = process(Boot::Role::Scheduler, framework).node;
       if (node.valid()) loop_.post(node, SimCast::wake_alarm(), clock_.now());
     }

@@ -153,7 +153,7 @@ class World final : private ProcessControl, private Inboxes::Gate {
   FailoverWatch failover_;
   std::unique_ptr<Faults> faults_;
   std::shared_ptr<SimVolumes> volumes_;  // Null if no framework uses volumes.
-  // Null unless the scenario simulates handovers of leadership (see hands_over()).
+  // Null unless the scenario simulates handovers of leadership (see has_leader_failover()).
   std::shared_ptr<SimHandover> handover_;
   // The masters, then the agents, then the schedulers. Their components hold message bodies that
   // belong to loop_, so this field must be declared after loop_.

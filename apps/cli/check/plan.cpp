@@ -147,7 +147,7 @@ Result<planning::CheckPlan> plan_check(const Flags& flags) {
                   "detail=full");
   }
   if (!external) TRY(check_goals(plan.scenario_path, *scenario));
-  if (const auto unused = unused_external(*scenario); unused && !external)
+  if (const auto unused = unused_external_warning(*scenario); unused && !external)
     warnings.push_back(*unused);
   for (const std::string& warning : warnings) complain("warning: " + warning);
   if (!scenario->duration) {

@@ -153,7 +153,8 @@ Result<planning::RunPlan> plan_run(const Flags& flags) {
   const std::vector<std::string> overrides = flags.all("set");
   auto file = read_scenario_file(plan.scenario_path, overrides);
   TRY(file);
-  if (const auto unused = unused_external(file->scenario)) file->warnings.push_back(*unused);
+  if (const auto unused = unused_external_warning(file->scenario))
+    file->warnings.push_back(*unused);
   for (const std::string& warning : file->warnings) complain("warning: " + warning);
   plan.scenario = std::move(file->scenario);
   plan.compare_with = std::move(file->compare_with);

@@ -159,7 +159,7 @@ class EpisodeDrawer {
     return {.trigger = trigger,
             .heal = heal,
             .cluster = {.kind = kind, .size = fault_kind(kind).size_max},
-            .of_its_agent = true};
+            .targets_framework_agent = true};
   }
 
   Drawn lost_launch() { return {{What::LoseCall, at({On::Accept})}}; }
@@ -279,7 +279,7 @@ class EpisodeDrawer {
     if (kind.hits(FaultKind::Agents)) return {fault};
     spec.at = {};
     fault.cluster = spec;
-    fault.of_its_agent = false;
+    fault.targets_framework_agent = false;
     return {fault};
   }
 

@@ -98,7 +98,7 @@ class ExternalFaults::Parts {
 
   void inject(Entry& entry, FaultSpec spec) {
     if (spec.master == FaultSpec::kLeader && !has_leader()) return;
-    if (entry.fault.of_its_agent) {
+    if (entry.fault.targets_framework_agent) {
       spec.agents = entry.agent.empty() ? connections_.latest_agent() : entry.agent;
       if (spec.agents.empty()) return;
     }

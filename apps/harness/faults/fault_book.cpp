@@ -56,7 +56,7 @@ void FaultBook::strike(Entry& entry, bool lasting) {
 }
 
 bool FaultBook::hits(ExternalFault::Kind kind, FaultTrigger::On on) {
-  if (!external_kind(kind).follows(on)) return false;
+  if (!external_kind(kind).allows_trigger(on)) return false;
   for (auto& [number, entry] : entries_) {
     const FaultTrigger::On wanted = entry.fault.trigger.on;
     if (entry.fault.kind != kind || (wanted != on && wanted != FaultTrigger::On::Time)) continue;

@@ -106,7 +106,7 @@ Judge::Judge(Options options)
   observations_->real_addresses = options_.real_addresses;
   observations_->real_executors = options_.real_executors;
   observations_->elapsed = options_.elapsed;
-  headcount_.want({}, options_.wants);
+  headcount_.set_wanted({}, options_.wants);
 }
 
 Judge::~Judge() = default;
@@ -218,7 +218,7 @@ std::uint64_t Judge::tasks_finished() const { return observations_->figures.fini
 
 Outage Judge::outage() const {
   if (!outage_ && options_.wants > 0 && options_.simulated() >= options_.duration)
-    outage_ = headcount_.until(Time{} + options_.duration).outage;
+    outage_ = headcount_.figures_until(Time{} + options_.duration).outage;
   return outage_.value_or(Outage{});
 }
 
@@ -227,8 +227,8 @@ GoalResult Judge::result_of(const Goal& goal) const {
   figures.outage = outage();
   if (goal.partial() && figures.outage.instances > 0) {
     const Duration to = std::min(goal.to.value_or(options_.duration), options_.duration);
-    const Outage before = headcount_.until(Time{} + goal.from).outage;
-    figures.outage = headcount_.until(Time{} + to).outage;
+    const Outage before = headcount_.figures_until(Time{} + goal.from).outage;
+    figures.outage = headcount_.figures_until(Time{} + to).outage;
     figures.outage.missing_ns -= before.missing_ns;
     figures.outage.wanted_ns -= before.wanted_ns;
   }

@@ -66,7 +66,7 @@ class TrialPhases {
                 .has_faults = has_faults(setting.trial.scenario),
                 .real_addresses = setting.trial.scenario.external.real_addresses,
                 .real_executors = setting.trial.scenario.external.real_executors,
-                .wants = setting.trial.scenario.external.wants,
+                .wants = setting.trial.scenario.external.wanted_tasks,
                 .duration = *setting.trial.scenario.duration,
                 .simulated = [this] { return simulated(); }}) {
     std::ranges::copy_if(goals, std::back_inserter(cluster_goals_),
@@ -375,7 +375,7 @@ class TrialPhases {
     const bool had_time = now() - entered_ >= terms_.settle &&
                           (simulated() >= *setting_.trial.scenario.duration ||
                            (judge_.meets_goals() && judge_.tasks_launched() > 0 &&
-                            setting_.trial.scenario.external.wants == 0));
+                            setting_.trial.scenario.external.wanted_tasks == 0));
     const bool progresses = makes_progress();
     return had_time && !progresses;
   }

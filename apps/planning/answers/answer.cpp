@@ -146,7 +146,7 @@ RenderedAnswer render_answer(const Question& question, Answer answer,
   const std::vector<ImportLoss>& lost =
       answer.import_losses ? *answer.import_losses : scenario.losses;
   answer.losses.insert(answer.losses.begin(), lost.begin(), lost.end());
-  answer.sentence += doubt_of_answer(loss_summaries(answer.losses));
+  answer.sentence += caveat_suffix(loss_summaries(answer.losses));
   if (!answer.losses.empty() && answer.certainty.starts_with(kExactWord)) {
     answer.certainty.replace(0, kExactWord.size(), "Computed");
   }
@@ -157,7 +157,7 @@ RenderedAnswer render_answer(const Question& question, Answer answer,
   const std::string json =
       question.json || question.out ? answer_json(question, answer, figures) : "";
   answer.title = question_in_words(answer);
-  answer.doubts = doubts_of(loss_summaries(answer.losses));
+  answer.doubts = caveats_of(loss_summaries(answer.losses));
   use_system_words(scenario, answer);
   RenderedAnswer rendered{.output = question.json ? json : answer_text(answer),
                           .folder = question.out,

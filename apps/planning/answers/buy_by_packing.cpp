@@ -45,7 +45,7 @@ Answer add_future_tasks(const FutureTasks& future, ClusterState& state) {
   if (unlisted > 0) {
     remarks.losses.push_back({.what = "waiting tasks that are too many to place",
                               .tasks = unlisted,
-                              .errs = ImportLoss::Errs::Optimistic});
+                              .error_direction = ImportLoss::ErrorDirection::Optimistic});
   }
   state.tasks.insert(state.tasks.end(), state.pending.begin(), state.pending.end());
   remarks.notes.push_back("The mix has room for " + counted(state.pending.size(), "waiting task") +

@@ -42,13 +42,13 @@ void ConcernedTasks::add_all(bool of_every_agent) {
 std::vector<ImportLoss> ConcernedTasks::losses(bool evicts) const {
   std::vector<ImportLoss> found;
   for (const ImportLoss& loss : state_.scenario.losses) {
-    if (loss.of_evictions && !evicts) continue;
+    if (loss.evictions_only && !evicts) continue;
     if (loss.rules.empty() && loss.roles.empty()) {
       found.push_back(loss);
       continue;
     }
     const std::vector<bool> shapes = shapes_with_loss(state_, loss);
-    ImportLoss part{.what = loss.what, .errs = loss.errs};
+    ImportLoss part{.what = loss.what, .error_direction = loss.error_direction};
     std::vector<std::string> names;
     for (std::size_t index = 0; index < tasks_.size(); ++index) {
       const ClusterState::Task& task = state_.tasks[index];
@@ -63,8 +63,8 @@ std::vector<ImportLoss> ConcernedTasks::losses(bool evicts) const {
   return found;
 }
 
-void drop_losses(std::vector<ImportLoss>& losses, ImportLoss::Errs errs) {
-  std::erase_if(losses, [&](const ImportLoss& loss) { return loss.errs == errs; });
+void drop_losses(std::vector<ImportLoss>& losses, ImportLoss::ErrorDirection errs) {
+  std::erase_if(losses, [&](const ImportLoss& loss) { return loss.error_direction == errs; });
 }
 
 }  // namespace meseta::planning

@@ -43,6 +43,6 @@ class ConcernedTasks {
 
 // Removes the import losses whose direction is `errs`. Pass `Pessimistic` if more capacity in the
 // real cluster could not change the answer, and `Optimistic` if less capacity could not change it.
-void drop_losses(std::vector<ImportLoss>& losses, ImportLoss::Errs errs);
+void drop_losses(std::vector<ImportLoss>& losses, ImportLoss::ErrorDirection errs);
 
 }  // namespace meseta::planning

@@ -125,7 +125,8 @@ LikelyDrain LikelyDrain::of(const ClusterState& state, const std::vector<bool>& 
     made.best_unplaced = std::min(made.best_unplaced, sample.unplaced);
   });
   made.losses = sampler.concerned().losses(!best.moves.all.empty());
-  if (best.sure && best.by_hand == 0) drop_losses(made.losses, ImportLoss::Errs::Pessimistic);
+  if (best.sure && best.by_hand == 0)
+    drop_losses(made.losses, ImportLoss::ErrorDirection::Pessimistic);
   return made;
 }
 

@@ -75,7 +75,8 @@ class FileSampler {
     // The answer will suggest new agents, and these also run the tasks that run on every agent.
     if (made.failures > 0) concerned_.add_daemons();
     made.losses = concerned_.losses(false);
-    if (best.sure && made.failures == 0) drop_losses(made.losses, ImportLoss::Errs::Pessimistic);
+    if (best.sure && made.failures == 0)
+      drop_losses(made.losses, ImportLoss::ErrorDirection::Pessimistic);
     scheduler.use_seed(made.worst_seed);
     FileSample sample = look(&scheduler);
     if (sample.has_room()) add_update(updates[worst], sample);

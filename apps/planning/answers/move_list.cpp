@@ -111,8 +111,9 @@ void write_name_list(JsonWriter& json, const std::vector<std::string>& names) {
 }
 
 bool can_lack_room(const std::vector<ImportLoss>& losses) {
-  return std::ranges::any_of(
-      losses, [](const ImportLoss& loss) { return loss.errs != ImportLoss::Errs::Pessimistic; });
+  return std::ranges::any_of(losses, [](const ImportLoss& loss) {
+    return loss.error_direction != ImportLoss::ErrorDirection::Pessimistic;
+  });
 }
 
 std::string placement_certainty(bool placed, bool sure, bool lacks_room) {

@@ -152,7 +152,7 @@ Result<RenderedAnswer> render_with_replay(const Question& question, Answer answe
       answer.headlines.clear();
     }
   }
-  answer.sentence += error_of_answer(replay);
+  answer.sentence += replay_error_suffix(replay);
   answer.headlines.push_back({"Error of the replay", to_text(replay.error),
                               "recorded mean wait: " + to_text(replay.recorded)});
   return render_answer(question, std::move(answer), [&](JsonWriter& json) {

@@ -82,7 +82,7 @@ void add_scheduler_to_shrink(const ShrinkFigures& figures, Answer& answer) {
   if (!figures.input.domains.of_class.empty()) concerned.add_running();
   answer.import_losses = concerned.losses(true);
   const bool keeps_all = plan.packed.empty() && plan.exposed.empty() && plan.left_today == 0;
-  if (keeps_all) drop_losses(*answer.import_losses, ImportLoss::Errs::Optimistic);
+  if (keeps_all) drop_losses(*answer.import_losses, ImportLoss::ErrorDirection::Optimistic);
 }
 
 void add_shrink_certainty(const ShrinkFigures& figures, Answer& answer) {

@@ -74,7 +74,7 @@ void add_loss_of_missing_agents(const Scenario& scenario, Answer& answer) {
   }
   if (tasks == 0) return;
   answer.losses.push_back({"capacity for tasks whose recorded agent is not in the scenario", tasks,
-                           missing.size(), ImportLoss::Errs::Optimistic});
+                           missing.size(), ImportLoss::ErrorDirection::Optimistic});
 }
 
 void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempts) {

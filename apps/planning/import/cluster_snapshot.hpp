@@ -129,7 +129,7 @@ struct SeenQuota {
   }
 };
 
-using Errs = ImportLoss::Errs;
+using Errs = ImportLoss::ErrorDirection;
 
 // A loss is a property of the real cluster that the import cannot represent. LossExtent says in
 // which direction a loss can make an answer wrong, and how many tasks and agents it affects.

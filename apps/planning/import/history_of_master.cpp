@@ -17,7 +17,7 @@ class RecordImport {
   RecordImport(const UsageRecord& record, ClusterSnapshot& into)
       : record_(record), into_(into), begin_(record.tasks.front().start) {
     for (const UsageTask& task : record.tasks) {
-      begin_ = std::min(begin_, task.wanted.value_or(task.start));
+      begin_ = std::min(begin_, task.wanted_since.value_or(task.start));
       end_ = std::max(end_, task.end);
     }
     begin_ = std::max(begin_, record.from);
@@ -98,7 +98,7 @@ class RecordImport {
         into_.agents.push_back(agent_of(agent));
       }
       Stay& stay = stays[same->second];
-      stay = {std::min(stay.length + length - agent.away, end_ - begin_), agent.end};
+      stay = {std::min(stay.length + length - agent.removed_for, end_ - begin_), agent.end};
       agents_[agent.id] = into_.agents[same->second].id;
     }
     for (std::size_t i = 0; i < stays.size(); ++i) {
@@ -112,13 +112,13 @@ class RecordImport {
     using Fate = UsageTask::Fate;
     const auto lose = [&](const char* what, Errs errs) { into_.lose(what, task.id, {errs, 1}); };
     const Time start = std::max(task.start, begin_);
-    const Time submit = std::max(task.wanted.value_or(start), begin_);
+    const Time submit = std::max(task.wanted_since.value_or(start), begin_);
     SeenPast past{.submit = submit - begin_,
                   .duration = std::max(task.end, start) - start,
                   .failed = task.fate == Fate::Failed};
     const bool ran_before = task.start < begin_;
-    if (!ran_before && task.wanted) past.wait = start - submit;
-    if (!ran_before && !task.wanted) {
+    if (!ran_before && task.wanted_since) past.wait = start - submit;
+    if (!ran_before && !task.wanted_since) {
       lose("tasks whose wait is unknown are submitted when they started", Errs::Optimistic);
     }
     if (task.fate == Fate::Runs) lose("tasks that still run end with the record", Errs::Optimistic);

@@ -282,7 +282,7 @@ void ManifestReader::add_workload(Field object, const Waiting& workload, Admissi
 void ManifestReader::lose(const std::string& what, Errs errs, std::uint64_t tasks) {
   auto loss = std::ranges::find(into_.losses, what, &ImportLoss::what);
   if (loss == into_.losses.end())
-    loss = into_.losses.insert(loss, ImportLoss{.what = what, .errs = errs});
+    loss = into_.losses.insert(loss, ImportLoss{.what = what, .error_direction = errs});
   loss->tasks += tasks;
 }
 

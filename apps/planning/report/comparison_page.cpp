@@ -215,7 +215,7 @@ FigurePage policy_figures(std::vector<ComparedRun> runs, bool jobs) {
                   .charts = policy_charts(runs, noun),
                   .tables = {policies_table(runs, jobs)},
                   .answer = policy_answer(runs, good, noun),
-                  .doubts = doubts_of(first.losses),
+                  .doubts = caveats_of(first.losses),
                   .assumptions = scenario_assumptions(first)};
   if (!first.goals.empty()) page.tables.push_back(policy_goals_table(runs));
   if (first.money.priced) page.tables.push_back(policy_money_table(runs));

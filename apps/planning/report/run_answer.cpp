@@ -54,8 +54,8 @@ std::string run_answer(const Summary& summary, const RunLayout& layout) {
     text += (money.unpriced_agents > 0 ? ", for at least " : ", for ") +
             money_text(money.monthly, money.currency) + " a month";
   }
-  return with_capital(text) + "." + error_of_answer(summary.replay) +
-         doubt_of_answer(summary.losses);
+  return with_capital(text) + "." + replay_error_suffix(summary.replay) +
+         caveat_suffix(summary.losses);
 }
 
 std::vector<std::string> scenario_assumptions(const Summary& summary) {

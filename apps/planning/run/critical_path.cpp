@@ -21,14 +21,14 @@ void warn_of_held_jobs(const JobChains& chains, Summary& summary) {
     const JobChains::Progress& job = chains.progress()[i];
     if (job.awaited > 0) {
       ++held;
-    } else if (cause == nullptr && job.tasks > 0 && !nodes[i].followers.empty()) {
+    } else if (cause == nullptr && job.tasks > 0 && !nodes[i].dependents.empty()) {
       cause = &nodes[i];
     }
   }
   if (cause == nullptr) return;
   summary.warnings.push_back(
       "jobs that were not submitted because a job they depend on did not end: " +
-      std::to_string(held) + ", such as " + quote_input(nodes[cause->followers[0]].job->name) +
+      std::to_string(held) + ", such as " + quote_input(nodes[cause->dependents[0]].job->name) +
       " after " + quote_input(cause->job->name));
 }
 

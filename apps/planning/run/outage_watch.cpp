@@ -62,8 +62,8 @@ Outage OutageWatch::of(std::uint32_t framework, Time end) const {
   if (const std::uint32_t wanted = wanted_by_policy(framework); wanted > 0) {
     const auto found = headcounts_.find(framework);
     Headcount headcount = found == headcounts_.end() ? Headcount{} : found->second;
-    headcount.want(start_, wanted);
-    return headcount.until(end).outage;
+    headcount.set_wanted(start_, wanted);
+    return headcount.figures_until(end).outage;
   }
   const std::size_t service = service_of_[framework];
   return service == SIZE_MAX ? Outage{} : outages_.of(service, end);

@@ -93,8 +93,8 @@ std::vector<LossSummary> loss_summaries(const std::vector<ImportLoss>& losses) {
   std::vector<LossSummary> made;
   made.reserve(losses.size());
   for (const ImportLoss& loss : losses) {
-    made.push_back(
-        {loss.what, loss.tasks, loss.agents, kDirections.at(static_cast<std::size_t>(loss.errs))});
+    made.push_back({loss.what, loss.tasks, loss.agents,
+                    kDirections.at(static_cast<std::size_t>(loss.error_direction))});
   }
   return made;
 }
@@ -105,7 +105,7 @@ namespace {
 // if it can be measured.
 std::string why_unserved(const Goal& goal, const Scenario& scenario) {
   if (scenario.duration && goal.from >= *scenario.duration) return kEndsBeforeFrom;
-  if (!is_about_outages(goal) || scenario.external.wants > 0) return "";
+  if (!is_about_outages(goal) || scenario.external.wanted_tasks > 0) return "";
   return "'" + goal.path + "' needs the number of tasks that should run; set external.wants";
 }
 

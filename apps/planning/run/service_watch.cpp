@@ -16,12 +16,12 @@ ServiceWatch::ServiceWatch(const Scenario& scenario, const Census& census, Time 
       // together with its agent is not an outage.
       const std::uint32_t wanted = spec.terms.everywhere ? 0 : spec.terms.instances;
       if (spec.terms.everywhere) everywhere_.insert(spec.name);
-      if (!spec.terms.job) (headcounts_[spec.name] = {}).want(start, wanted);
+      if (!spec.terms.job) (headcounts_[spec.name] = {}).set_wanted(start, wanted);
     }
     for (const services::Change::Subject& subject : change.subjects) {
       const bool scales = change.kind == Kind::Scale || change.kind == Kind::Down;
       if (!scales || !headcounts_.contains(subject.name)) continue;
-      headcounts_[subject.name].want(start + change.at, subject.instances);
+      headcounts_[subject.name].set_wanted(start + change.at, subject.instances);
     }
   }
 }
@@ -46,13 +46,13 @@ void ServiceWatch::gone(const Run& run, Time now) {
   if (Headcount* const headcount = headcount_of(run)) headcount->down(std::max(now, run.started));
 }
 
-Headcount::Course ServiceWatch::course_of(const std::string& name, const services::State* state,
-                                          Time end) const {
+Headcount::Figures ServiceWatch::course_of(const std::string& name, const services::State* state,
+                                           Time end) const {
   Headcount headcount = headcounts_.at(name);
   const services::Service* const service = state == nullptr ? nullptr : state->find(name);
   if (service != nullptr && service->terms.everywhere)
-    headcount.want(start_, service->terms.instances);
-  Headcount::Course course = headcount.until(end);
+    headcount.set_wanted(start_, service->terms.instances);
+  Headcount::Figures course = headcount.figures_until(end);
   course.outage.wanted_unknown = everywhere_.contains(name);
   return course;
 }
@@ -60,7 +60,7 @@ Headcount::Course ServiceWatch::course_of(const std::string& name, const service
 std::vector<ServiceSummary> ServiceWatch::summaries(const services::State* state, Time end) const {
   std::vector<ServiceSummary> all;
   for (const auto& [name, headcount] : headcounts_) {
-    const Headcount::Course course = course_of(name, state, end);
+    const Headcount::Figures course = course_of(name, state, end);
     ServiceSummary& summary = all.emplace_back(ServiceSummary{.name = name,
                                                               .state = "down",
                                                               .wanted = course.wanted,

@@ -140,10 +140,10 @@ std::vector<std::vector<std::string>> sweep_money_table(const SweepFindings& fin
 
 std::vector<LossSummary> sweep_losses(const SweepPlan& plan) {
   std::vector<ImportLoss> losses;
-  std::set<std::pair<std::string, ImportLoss::Errs>> known;
+  std::set<std::pair<std::string, ImportLoss::ErrorDirection>> known;
   for (const Cell& cell : plan.cells) {
     for (const ImportLoss& loss : cell.losses) {
-      if (known.emplace(loss.what, loss.errs).second) losses.push_back(loss);
+      if (known.emplace(loss.what, loss.error_direction).second) losses.push_back(loss);
     }
   }
   return loss_summaries(losses);
@@ -193,8 +193,8 @@ std::vector<std::string> sweep_assumptions(const SweepFindings& findings) {
 
 std::string sweep_headline(const SweepFindings& findings, bool in_words) {
   const SweepPlan& plan = findings.plan();
-  return recommendation_of(findings, in_words).sentence + error_of_answer(plan.replay) +
-         doubt_of_answer(sweep_losses(plan));
+  return recommendation_of(findings, in_words).sentence + replay_error_suffix(plan.replay) +
+         caveat_suffix(sweep_losses(plan));
 }
 
 std::vector<std::string> sweep_verdicts(const SweepFindings& findings, bool in_words) {
@@ -232,7 +232,7 @@ std::string sweep_text(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   const std::size_t axes = plan.grid.axes().size();
   std::string text = sweep_title(plan) + "\n\n" + sweep_headline(findings, false) + "\n" +
-                     doubts_text(sweep_losses(plan)) + "\n" +
+                     caveats_text(sweep_losses(plan)) + "\n" +
                      table(sweep_table(findings), axes, 2) + "\n";
   if (const auto money = sweep_money_table(findings); !money.empty())
     text += table(money, axes, 2) + "\n";

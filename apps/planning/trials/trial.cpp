@@ -19,7 +19,8 @@ Result<RunPlan> plan_trial(const std::string& path, const std::vector<std::strin
                            std::vector<std::string>* warnings) {
   auto file = read_scenario_file(path, overrides);
   TRY(file);
-  if (const auto unused = unused_external(file->scenario)) file->warnings.push_back(*unused);
+  if (const auto unused = unused_external_warning(file->scenario))
+    file->warnings.push_back(*unused);
   if (warnings != nullptr) *warnings = std::move(file->warnings);
   RunPlan plan{.scenario_path = path,
                .scenario = std::move(file->scenario),

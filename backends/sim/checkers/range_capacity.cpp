@@ -40,7 +40,7 @@ std::optional<std::uint32_t> RangeCapacity::change(const JobPieces::Piece& piece
   std::optional<std::uint32_t> full;
   for (std::uint32_t first = piece.agent; first < end; first = next_range(first, end)) {
     for (std::size_t i = 0; i < needs.size(); ++i) {
-      free_[first][i] += sign * piece.each * needs[i];
+      free_[first][i] += sign * piece.tasks_per_agent * needs[i];
       if (free_[first][i] < 0 && !full) full = first;
     }
   }

@@ -15,24 +15,24 @@ std::string service_kind_name(const std::string& service) { return "(service) " 
 
 class BookedServices final : public services::AgentRules {
  public:
-  explicit BookedServices(RuleBook& book) : book_(book) {
+  explicit BookedServices(PlacementLedger& book) : book_(book) {
     const placement::Layout& layout = book.rule_index().layout();
     for (const placement::Layout::Agent& agent : layout.agents) {
       const placement::Layout::Class& of = layout.classes[agent.of_class];
       AgentInfo info = of.info;
       info.hostname = Text(agent.name);
       for (const placement::Label& label : of.terms.labels) {
-        Attribute made;
-        made.name = Text(label.name);
-        made.text = label.value == placement::kOwnName ? info.hostname : Text(label.value);
-        info.attributes.list.insert(info.attributes.list.begin(), std::move(made));
+        Attribute attribute;
+        attribute.name = Text(label.name);
+        attribute.text = label.value == placement::kOwnName ? info.hostname : Text(label.value);
+        info.attributes.list.insert(info.attributes.list.begin(), std::move(attribute));
       }
-      labelled_.push_back(make_ref(std::move(info)));
+      labelled_agents_.push_back(make_ref(std::move(info)));
     }
   }
 
   [[nodiscard]] Ref<AgentInfo> labelled(const AgentInfo& agent) const override {
-    return labelled_[book_.site(agent.hostname)];
+    return labelled_agents_[book_.site(agent.hostname)];
   }
   [[nodiscard]] bool closed(const AgentInfo& agent) const override {
     return book_.most(0, book_.site(agent.hostname)) == 0;
@@ -50,13 +50,14 @@ class BookedServices final : public services::AgentRules {
     const std::uint32_t kind = kind_of(service);
     std::vector<bool> open(book_.sites());
     for (std::uint32_t at = 0; at < open.size(); ++at)
-      open[at] = book_.allows(kind, at) && suits(*labelled_[at]);
+      open[at] = book_.allows(kind, at) && suits(*labelled_agents_[at]);
     const Duration turn = services::OfferRequests::kLookPauseMax + book_.turn();
     return book_.choice(open, static_cast<std::uint64_t>(now.ns / turn.ns)).groups;
   }
 
   void add(const services::Service& service, const AgentInfo& agent) override {
-    book_.add(kind_of(service), booked_[service.name].emplace_back(book_.site(agent.hostname)));
+    book_.add(kind_of(service),
+              instance_sites_[service.name].emplace_back(book_.site(agent.hostname)));
   }
   void recount(const services::Service& service) override {
     std::vector<std::uint32_t> sites;
@@ -65,7 +66,7 @@ class BookedServices final : public services::AgentRules {
       if (instance.is_lost() || instance.hostname.empty()) continue;
       sites.push_back(book_.site(Text(instance.hostname)));
     }
-    std::vector<std::uint32_t>& booked = booked_[service.name];
+    std::vector<std::uint32_t>& booked = instance_sites_[service.name];
     if (booked == sites) return;
     const std::uint32_t kind = kind_of(service);
     for (const std::uint32_t site : booked) book_.remove(kind, site);
@@ -78,13 +79,13 @@ class BookedServices final : public services::AgentRules {
     return book_.kind(Text(service_kind_name(service.name)));
   }
 
-  RuleBook& book_;
+  PlacementLedger& book_;
   // Each agent's info with its labels added as attributes, indexed by the agent's position in the
   // scenario (its site).
-  std::vector<Ref<AgentInfo>> labelled_;
+  std::vector<Ref<AgentInfo>> labelled_agents_;
   // For each service name, the agents (sites) on which the book currently counts the service's
   // instances.
-  std::map<std::string, std::vector<std::uint32_t>> booked_;
+  std::map<std::string, std::vector<std::uint32_t>> instance_sites_;
 };
 
 }  // namespace
@@ -100,7 +101,7 @@ void add_service_kinds(std::span<const services::Change> changes, placement::Lay
   }
 }
 
-std::shared_ptr<services::AgentRules> booked_services(RuleBook& book) {
+std::shared_ptr<services::AgentRules> booked_services(PlacementLedger& book) {
   return std::make_shared<BookedServices>(book);
 }
 

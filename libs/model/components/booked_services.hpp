@@ -1,6 +1,6 @@
-// booked_services.hpp connects the services of a scenario to the scenario's RuleBook. The services
-// then obey the placement rules, and their instances are counted when the rules are checked for
-// other tasks.
+// booked_services.hpp connects the services of a scenario to the scenario's PlacementLedger. The
+// services then obey the placement rules, and their instances are counted when the rules are
+// checked for other tasks.
 #pragma once
 
 #include <memory>
@@ -19,6 +19,6 @@ void add_service_kinds(std::span<const services::Change> changes, placement::Lay
 
 // Returns the adapter through which the services scheduler consults and updates `book`. The book
 // must contain the kinds that add_service_kinds() adds, and must outlive the adapter.
-[[nodiscard]] std::shared_ptr<services::AgentRules> booked_services(RuleBook& book);
+[[nodiscard]] std::shared_ptr<services::AgentRules> booked_services(PlacementLedger& book);
 
 }  // namespace meseta

@@ -59,15 +59,15 @@ Limits limits_of_framework(const PolicySpec& policy, const FrameworkSpec& framew
 
 // Returns true if the policy lets the master refuse a task that fits, withhold free resources, or
 // rescind an offer.
-bool master_decides(const PolicySpec& policy) {
+bool master_may_intervene(const PolicySpec& policy) {
   const auto guarantees = [](const QuotaConfig& quota) { return !quota.guarantees.empty(); };
   return std::ranges::any_of(policy.quotas, guarantees) || !policy.max_offer.empty() ||
          policy.offer_timeout || !policy.allocation_batch || policy.preemption.enabled ||
          policy.acls != Acls{} || process_modules().authorizer();
 }
 
-// Returns true if JobWay::Blocks can run all jobs of the trace. That mode tracks only CPUs, memory,
-// disk and GPU cards, and cannot pin a job to an agent.
+// Returns true if JobMode::Blocks can run all jobs of the trace. That mode tracks only CPUs,
+// memory, disk and GPU cards, and cannot pin a job to an agent.
 bool fits_blocks(const TraceSpec& trace) {
   return std::ranges::all_of(trace.jobs, [](const TraceJob& job) {
     return (job.cpus_milli > 0 || job.mem_mib > 0) && job.resources.empty() && job.agent.empty();
@@ -86,10 +86,10 @@ bool leaves_agent_spare(const Limits& limits, const AgentClass& agents, const Tr
   return allowed.copies(need, UINT32_MAX) + each <= each * agents.count;
 }
 
-// Returns true if the framework's resource limit, if it has one, is compatible with JobWay::Blocks.
-// Under a limit, the master chooses which agents and shapes to offer, and this choice must not
-// affect the result. So all tasks and all agents must be identical, one agent must remain spare,
-// and there must be no faults.
+// Returns true if the framework's resource limit, if it has one, is compatible with
+// JobMode::Blocks. Under a limit, the master chooses which agents and shapes to offer, and this
+// choice must not affect the result. So all tasks and all agents must be identical, one agent must
+// remain spare, and there must be no faults.
 bool fits_limit(const Scenario& scenario, const FrameworkSpec& framework) {
   const Limits limits = limits_of_framework(scenario.policy, framework);
   const std::vector<TraceJob>& jobs = scenario.traces[framework.trace->trace].jobs;
@@ -107,7 +107,7 @@ bool fits_limit(const Scenario& scenario, const FrameworkSpec& framework) {
 }
 
 bool is_alone(const Scenario& scenario, const FrameworkSpec& framework) {
-  return framework_count(scenario) == 1 && !master_decides(scenario.policy) &&
+  return framework_count(scenario) == 1 && !master_may_intervene(scenario.policy) &&
          scenario.network.clock_drift_ppm_max == 0 && framework.trace->durations.empty() &&
          !has_rules(scenario) && std::ranges::all_of(scenario.traces, fits_blocks) &&
          fits_limit(scenario, framework);
@@ -154,19 +154,19 @@ bool starts_jobs_whole(const FrameworkSpec& framework) {
   return framework.trace && framework.trace->start != TraceLoad::Start::Apart;
 }
 
-JobWay way_of_jobs(const Scenario& scenario, const FrameworkSpec& framework) {
+JobMode job_mode_of(const Scenario& scenario, const FrameworkSpec& framework) {
   if (scenario.detail != Scenario::Detail::Placement || !starts_jobs_whole(framework)) {
-    return JobWay::Tasks;
+    return JobMode::Tasks;
   }
-  if (is_alone(scenario, framework)) return JobWay::Blocks;
-  return scenario.allotments ? JobWay::Allotments : JobWay::Tasks;
+  if (is_alone(scenario, framework)) return JobMode::Blocks;
+  return scenario.allotments ? JobMode::Allotments : JobMode::Tasks;
 }
 
 JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framework) {
   const PolicySpec& policy = scenario.policy;
   // `gathering` includes two extra allocation intervals, in which other frameworks can decline the
   // resources that were offered to them first.
-  JobRunner::Terms terms{
+  JobRunner::Terms options{
       .backfill = framework.trace->start == TraceLoad::Start::Easy,
       .gathering = policy.allocation_interval * (offers_per_agent(scenario) + 2) +
                    policy.allocation_batch.value_or(Duration{}) +
@@ -174,23 +174,23 @@ JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framew
       .limits = limits_of_framework(policy, framework),
       .role = Text(framework.role),
       .on_demand = policy.preemption.enabled && can_preempt(framework)};
-  terms.lends =
+  options.lends =
       std::any_of(policy.quotas.begin(), policy.quotas.end(), [&](const QuotaConfig& quota) {
         return quota.lend &&
-               (quota.role == terms.role || is_ancestor(quota.role.view(), framework.role));
+               (quota.role == options.role || is_ancestor(quota.role.view(), framework.role));
       });
-  if (const JobWay way = way_of_jobs(scenario, framework); way != JobWay::Tasks) {
-    terms.alone = way == JobWay::Blocks;
-    terms.whole = delays_of_whole_jobs(scenario, terms.alone);
-    terms.loses_agents = !scenario.faults.empty();
+  if (const JobMode way = job_mode_of(scenario, framework); way != JobMode::Tasks) {
+    options.alone = way == JobMode::Blocks;
+    options.whole = delays_of_whole_jobs(scenario, options.alone);
+    options.loses_agents = !scenario.faults.empty();
   }
-  if (scenario.slurm) terms.slurm = &*scenario.slurm;
-  if (framework_count(scenario) == 1) return terms;
+  if (scenario.slurm) options.slurm = &*scenario.slurm;
+  if (framework_count(scenario) == 1) return options;
   for (const FrameworkSpec& other : scenario.frameworks) {
-    if (other.name == framework.name) terms.turn = terms.turns;
-    if (starts_jobs_whole(other)) ++terms.turns;
+    if (other.name == framework.name) options.turn = options.turns;
+    if (starts_jobs_whole(other)) ++options.turns;
   }
-  return terms;
+  return options;
 }
 
 }  // namespace meseta

@@ -15,8 +15,8 @@ namespace meseta {
 // How the jobs of a framework get their resources. With Tasks, the framework launches each task.
 // With Allotments, the master allots the resources of a whole job at once. With Blocks, the
 // framework keeps its offers without answering them and places jobs in those offers itself.
-enum class JobWay : std::uint8_t { Tasks, Allotments, Blocks };
-[[nodiscard]] JobWay way_of_jobs(const Scenario& scenario, const FrameworkSpec& framework);
+enum class JobMode : std::uint8_t { Tasks, Allotments, Blocks };
+[[nodiscard]] JobMode job_mode_of(const Scenario& scenario, const FrameworkSpec& framework);
 
 // Returns the JobRunner settings for `framework`, which must belong to `scenario` and satisfy
 // starts_jobs_whole().

@@ -28,7 +28,8 @@ namespace meseta {
 
 // Returns the `owner` value of the alarm which reports whether `entry` is routed. The value is
 // never 0, because the policy's own alarms use 0.
-[[nodiscard]] inline std::uint64_t route_news(const services::NetworkEntry& entry, bool is_routed) {
+[[nodiscard]] inline std::uint64_t route_update(const services::NetworkEntry& entry,
+                                                bool is_routed) {
   return digest_of(entry).low() << 2U | 2U | (is_routed ? 1U : 0U);
 }
 

@@ -27,11 +27,12 @@ constexpr std::size_t kViolationsMax = 100;
 
 // The component that a framework's process runs: a scheduler driver together with its policy.
 struct Scheduler : Component {
-  Scheduler(Driver::Options options, std::shared_ptr<SchedulerPolicy> its_policy,
-            std::shared_ptr<PolicyCount> its_count, std::shared_ptr<InvariantWatch> its_watch)
-      : policy(std::move(its_policy)),
-        count(std::move(its_count)),
-        watch(std::move(its_watch)),
+  Scheduler(Driver::Options options, std::shared_ptr<SchedulerPolicy> wrapped_policy,
+            std::shared_ptr<PolicyCount> policy_count,
+            std::shared_ptr<InvariantWatch> invariant_watch)
+      : policy(std::move(wrapped_policy)),
+        count(std::move(policy_count)),
+        watch(std::move(invariant_watch)),
         driver(std::move(options), *policy) {}
 
   void handle(const Event& event, Time now, Outbox& out) override {
@@ -53,12 +54,13 @@ struct Scheduler : Component {
 // delivers agents' answers about data to the policy, and reports routes and successful
 // subscriptions to the host, which decides how the framework subscribes.
 struct ServicesProcess final : Scheduler {
-  ServicesProcess(Driver::Options options, std::shared_ptr<SchedulerPolicy> its_policy,
-                  std::shared_ptr<PolicyCount> its_count, std::shared_ptr<InvariantWatch> its_watch,
+  ServicesProcess(Driver::Options options, std::shared_ptr<SchedulerPolicy> wrapped_policy,
+                  std::shared_ptr<PolicyCount> policy_count,
+                  std::shared_ptr<InvariantWatch> invariant_watch,
                   services::ServicesPolicy& its_services)
-      : Scheduler(std::move(options), std::move(its_policy), std::move(its_count),
-                  std::move(its_watch)),
-        runs(its_services),
+      : Scheduler(std::move(options), std::move(wrapped_policy), std::move(policy_count),
+                  std::move(invariant_watch)),
+        services_policy(its_services),
         host(static_cast<SimulatedServices&>(its_services.host())) {}
 
   void handle(const Event& event, Time now, Outbox& out) override {
@@ -66,17 +68,17 @@ struct ServicesProcess final : Scheduler {
         event.as<MessageToFramework>().executor.view() == SimulatedServices::kDataAnswer) {
       const auto answer = services::from_data_bytes<services::DataAnswer>(
           event.as<MessageToFramework>().data.view());
-      return answer ? runs.hear(*answer) : void();
+      return answer ? services_policy.hear(*answer) : void();
     }
     const bool was_subscribed = driver.subscribed();
     if (event.body.is<Alarm>() &&
         event.as<Alarm>().kind == static_cast<std::uint32_t>(Driver::AlarmKind::Policy))
-      host.hear_of_route(event.as<Alarm>().owner);
+      host.on_route_update(event.as<Alarm>().owner);
     Scheduler::handle(event, now, out);
     if (driver.subscribed() && !was_subscribed) host.note_subscribed(driver.id());
   }
 
-  services::ServicesPolicy& runs;
+  services::ServicesPolicy& services_policy;
   SimulatedServices& host;
 };
 
@@ -153,7 +155,7 @@ ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t s
       classes_(agent_classes(scenario)),
       master_options_(master_options(scenario.policy)) {
   master_options_.allocator.seed = seed;
-  if (hands_over(scenario)) master_options_.handover_grace = kSimulatedSessionTimeout;
+  if (has_leader_failover(scenario)) master_options_.handover_grace = kSimulatedSessionTimeout;
   // Completed tasks are kept only for the master's HTTP pages, and a simulation with `detail:
   // placement` serves no pages.
   if (scenario.detail == Scenario::Detail::Placement) {
@@ -170,13 +172,16 @@ ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t s
   watches_.resize(frameworks_.size());
 }
 
-std::vector<std::uint32_t> ScenarioComponents::take_unaware() { return chains_->take_unaware(); }
+std::vector<std::uint32_t> ScenarioComponents::take_frameworks_to_wake() {
+  return chains_->take_frameworks_to_wake();
+}
 
 void ScenarioComponents::add_agents(const AgentClass& agent_class) {
   AgentInfo info = agent_info(agent_class);
-  if (const RuleBook* const rules = classes_.rules(); rules != nullptr && agent_class.count > 0) {
+  if (const PlacementLedger* const rules = classes_.rules();
+      rules != nullptr && agent_class.count > 0) {
     const std::uint32_t of = rules->class_of(static_cast<std::uint32_t>(agents_.size()));
-    info.attributes.list.insert(info.attributes.list.begin(), RuleBook::class_mark(of));
+    info.attributes.list.insert(info.attributes.list.begin(), PlacementLedger::class_attribute(of));
   }
   const Quantities each = info.resources.scalars();
   for (std::uint32_t member = 0; member < agent_class.count; ++member) {
@@ -258,12 +263,12 @@ std::unique_ptr<Component> ScenarioComponents::make(const Boot& boot) {
 
 ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index) {
   CHECK(index < count(role));
-  ProcessComponent made;
+  ProcessComponent process;
   switch (role) {
     case Boot::Role::Master: {
       auto master = std::make_unique<Master>(master_options_);
-      made.master = master.get();
-      made.component = std::move(master);
+      process.master = master.get();
+      process.component = std::move(master);
       break;
     }
     case Boot::Role::Agent: {
@@ -271,8 +276,8 @@ ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index
           Agent::Options{.info = agents_[index],
                          .keeps_volumes = keeps_volumes(scenario_),
                          .reports_times = master_options_.preemption.enabled});
-      made.agent = agent.get();
-      made.component = std::move(agent);
+      process.agent = agent.get();
+      process.component = std::move(agent);
       break;
     }
     case Boot::Role::Scheduler: {
@@ -291,19 +296,19 @@ ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index
         auto& runs = static_cast<services::ServicesPolicy&>(*policy);
         auto& host = static_cast<SimulatedServices&>(runs.host());
         options.info = host.subscription_info(*info, runs.state());
-        if (simulates_routes(scenario_)) host.await_routes();
+        if (simulates_routes(scenario_)) host.track_routes();
         scheduler = std::make_unique<ServicesProcess>(std::move(options), fronts_[index],
                                                       counts_[index], watches_[index], runs);
       } else {
         scheduler = std::make_unique<Scheduler>(std::move(options), fronts_[index], counts_[index],
                                                 watches_[index]);
       }
-      made.driver = &scheduler->driver;
-      made.component = std::move(scheduler);
+      process.driver = &scheduler->driver;
+      process.component = std::move(scheduler);
       break;
     }
   }
-  return made;
+  return process;
 }
 
 }  // namespace meseta

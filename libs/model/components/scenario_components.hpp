@@ -72,9 +72,9 @@ class ScenarioComponents : public ComponentFactory {
   [[nodiscard]] const Quantities& total() const { return total_; }
 
   // Returns true if some jobs depend on other jobs. In that case, after each event, the backend
-  // must post wake_alarm() to each running framework that take_unaware() returns.
-  [[nodiscard]] bool chained() const { return chains_ != nullptr; }
-  [[nodiscard]] std::vector<std::uint32_t> take_unaware();
+  // must post wake_alarm() to each running framework that take_frameworks_to_wake() returns.
+  [[nodiscard]] bool has_job_chains() const { return chains_ != nullptr; }
+  [[nodiscard]] std::vector<std::uint32_t> take_frameworks_to_wake();
   [[nodiscard]] static Alarm wake_alarm() {
     return {static_cast<std::uint32_t>(Driver::AlarmKind::Policy)};
   }
@@ -87,7 +87,7 @@ class ScenarioComponents : public ComponentFactory {
 
   // Disables periodic reconciliation for the drivers that are created after this call. Those
   // drivers reconcile only after they subscribe.
-  void leave_out_reconciliation() { reconciles_ = false; }
+  void disable_reconciliation() { reconciles_ = false; }
 
   [[deprecated("use create")]] [[nodiscard]] ProcessComponent play(Boot::Role role,
                                                                    std::uint32_t index) {

@@ -16,17 +16,17 @@ bool has_rules(const Scenario& scenario) {
 }
 
 placement::Layout layout_of(const Scenario& scenario) {
-  placement::Layout made;
+  placement::Layout layout;
   for (const AgentClass& agents : scenario.cluster) {
-    const auto of_class = static_cast<std::uint32_t>(made.classes.size());
-    made.classes.push_back({agent_info(agents), agents.terms});
+    const auto of_class = static_cast<std::uint32_t>(layout.classes.size());
+    layout.classes.push_back({agent_info(agents), agents.terms});
     for (std::uint32_t i = 0; i < agents.count; ++i) {
-      made.agents.push_back({agent_name(agents, i), of_class});
+      layout.agents.push_back({agent_name(agents, i), of_class});
     }
   }
-  made.kinds.emplace_back();
-  made.kinds.insert(made.kinds.end(), scenario.rules.begin(), scenario.rules.end());
-  return made;
+  layout.kinds.emplace_back();
+  layout.kinds.insert(layout.kinds.end(), scenario.rules.begin(), scenario.rules.end());
+  return layout;
 }
 
 placement::RuleIndex rule_index_of(placement::Layout layout) {

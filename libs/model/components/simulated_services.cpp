@@ -32,10 +32,10 @@ bool breaks_too_early(const services::Change& change, const services::State& sta
 
 SimulatedServices::SimulatedServices(std::span<const services::Change> changes, bool preemption,
                                      services::AgentTimeouts timeouts)
-    : left_(changes),
+    : remaining_changes_(changes),
       preemption_(preemption),
       timeouts_(timeouts),
-      space_(changes.empty() ? "" : changes.front().stack.space),
+      namespace_(changes.empty() ? "" : changes.front().stack.space),
       team_(std::make_shared<SimulatedTeam>()) {}
 
 SimulatedServices& SimulatedServices::of(const ScenarioComponents& cast) {
@@ -46,7 +46,7 @@ SimulatedServices& SimulatedServices::of(const ScenarioComponents& cast) {
 
 // A simulated process does not retry after the master refuses its subscription. The retry pause
 // therefore never applies, and next() can be called with a time of zero.
-Ref<FrameworkInfo> SimulatedServices::subscription_info(const FrameworkInfo& terms,
+Ref<FrameworkInfo> SimulatedServices::subscription_info(const FrameworkInfo& base_info,
                                                         const services::State& state) {
   if (subscription_) {
     static_cast<void>(subscription_->next(state, Time{}));
@@ -55,9 +55,9 @@ Ref<FrameworkInfo> SimulatedServices::subscription_info(const FrameworkInfo& ter
   // Real hosts apply the first change before they subscribe. Here the policy applies it later, so
   // the roles are computed from a copy of the state that includes the change.
   services::State wanted = state;
-  unwrap(services::make_change(left_.front(), wanted));
+  unwrap(services::make_change(remaining_changes_.front(), wanted));
   subscription_ = std::make_shared<services::FrameworkSubscription>(
-      services::FrameworkSubscription::Options{.info = terms});
+      services::FrameworkSubscription::Options{.info = base_info});
   const bool subscribes = subscription_->next(wanted, Time{});
   CHECK(subscribes);
   return subscription_->info();
@@ -85,34 +85,37 @@ Text SimulatedServices::payload(const services::Service& service, const services
 }
 
 services::Owner SimulatedServices::owner() const {
-  return space_.empty() ? services::Owner() : services::Owner{.name = space_, .in_cluster = true};
+  return namespace_.empty() ? services::Owner()
+                            : services::Owner{.name = namespace_, .in_cluster = true};
 }
 
 services::Payloads SimulatedServices::payloads(const services::InstanceFacts& facts) {
-  services::Payloads made = Host::payloads(facts);
-  made.companions.assign(facts.task.before.size(), encode({.runs = milliseconds(100)}));
-  made.companions.insert(made.companions.end(), facts.task.sidecars.size(),
-                         encode({.runs = kLongerThanAnyRun}));
-  return made;
+  services::Payloads result = Host::payloads(facts);
+  result.companions.assign(facts.task.before.size(), encode({.runs = milliseconds(100)}));
+  result.companions.insert(result.companions.end(), facts.task.sidecars.size(),
+                           encode({.runs = kLongerThanAnyRun}));
+  return result;
 }
 
 bool SimulatedServices::is_routed(const services::NetworkEntry& entry) {
-  return !routed_ || routed_->contains(route_news(entry, true));
+  return !routed_ || routed_->contains(route_update(entry, true));
 }
 
-void SimulatedServices::hear_of_route(std::uint64_t news) {
+void SimulatedServices::on_route_update(std::uint64_t update) {
   if (!routed_) return;
-  routed_->erase(news | 1U);
-  if ((news & 1U) != 0) routed_->insert(news);
+  routed_->erase(update | 1U);
+  if ((update & 1U) != 0) routed_->insert(update);
 }
 
 Time SimulatedServices::make_changes(services::State& state, Time now) {
   start_ = std::min(start_, now);  // A fault can set the clock back.
-  const Time attended = team_->attend(state, now);
-  for (; !left_.empty() && !state.held; left_ = left_.subspan(1)) {
-    if (now < start_ + left_.front().at) return std::min(attended, start_ + left_.front().at);
-    if (breaks_too_early(left_.front(), state)) continue;
-    team_->ask(left_.front(), state);
+  const Time attended = team_->run_maintenance(state, now);
+  for (; !remaining_changes_.empty() && !state.held;
+       remaining_changes_ = remaining_changes_.subspan(1)) {
+    if (now < start_ + remaining_changes_.front().at)
+      return std::min(attended, start_ + remaining_changes_.front().at);
+    if (breaks_too_early(remaining_changes_.front(), state)) continue;
+    team_->request_change(remaining_changes_.front(), state);
   }
   return attended;
 }

@@ -35,10 +35,10 @@ class SimulatedServices final : public services::Host {
   [[nodiscard]] static SimulatedServices& of(const ScenarioComponents& cast);
   [[nodiscard]] SimulatedTeam& team() { return *team_; }
 
-  // Returns the FrameworkInfo with which a new process of the framework subscribes. It is `terms`
-  // plus the roles and capabilities that the services need. The first call must come before the
-  // scenario's first change is applied.
-  [[nodiscard]] Ref<FrameworkInfo> subscription_info(const FrameworkInfo& terms,
+  // Returns the FrameworkInfo with which a new process of the framework subscribes. It is
+  // `base_info` plus the roles and capabilities that the services need. The first call must come
+  // before the scenario's first change is applied.
+  [[nodiscard]] Ref<FrameworkInfo> subscription_info(const FrameworkInfo& base_info,
                                                      const services::State& state);
   void note_subscribed(FrameworkId id);
 
@@ -53,9 +53,9 @@ class SimulatedServices final : public services::Host {
   [[nodiscard]] bool is_routed(const services::NetworkEntry& entry) override;
 
   // Starts to track routes, with no entry routed yet. Call this for each new scheduler process that
-  // will receive the notifications of route_news.hpp through hear_of_route().
-  void await_routes() { routed_.emplace(); }
-  void hear_of_route(std::uint64_t news);
+  // will receive the notifications of route_news.hpp through on_route_update().
+  void track_routes() { routed_.emplace(); }
+  void on_route_update(std::uint64_t update);
 
   using Orders = std::function<void(AgentId, const services::DataOrder&)>;
   void on_order(Orders send) { orders_ = std::move(send); }
@@ -64,11 +64,11 @@ class SimulatedServices final : public services::Host {
   }
 
  private:
-  std::span<const services::Change> left_;
+  std::span<const services::Change> remaining_changes_;
   bool preemption_;
   services::AgentTimeouts timeouts_;
   Time start_ = kTimeMax;
-  std::string space_;
+  std::string namespace_;
   std::shared_ptr<SimulatedTeam> team_;
   // The subscription state, which is kept across restarts of the framework's process.
   std::shared_ptr<services::FrameworkSubscription> subscription_;

@@ -37,16 +37,16 @@ SimulatedTeam* SimulatedTeam::of(const ScenarioComponents& cast) {
   return cast.services() == nullptr ? nullptr : &SimulatedServices::of(cast).team();
 }
 
-void SimulatedTeam::take_receipts(const services::State& state) {
+void SimulatedTeam::record_receipts(const services::State& state) {
   receipts_.clear();
   for (const services::Service& service : state.services) {
     if (!service.removed) receipts_[service.name] = Receipt::of(service);
   }
 }
 
-void SimulatedTeam::ask(const services::Change& change, services::State& state) {
+void SimulatedTeam::request_change(const services::Change& change, services::State& state) {
   using Asked = services::Change::Kind;
-  if (!first_) first_ = change;
+  if (!first_change_) first_change_ = change;
   std::set<std::string> marks;
   for (const services::Change::Subject& subject : change.subjects) {
     const services::Service* const service = state.find(subject.name);
@@ -64,20 +64,20 @@ void SimulatedTeam::ask(const services::Change& change, services::State& state) 
     }
   }
   if (!services::make_change(change, state)) return;
-  take_receipts(state);
+  record_receipts(state);
   if (change.kind == Asked::DeleteData) deleted_.merge(marks);
   if (change.kind == Asked::ForgetData) lost_.merge(marks);
   for (const services::Change::Subject& subject : change.subjects)
-    unknown_.erase(Text(subject.name));
+    unknown_instances_.erase(Text(subject.name));
 }
 
 void SimulatedTeam::restore(std::optional<Duration> age) {
-  restores_ = true;
+  restore_pending_ = true;
   const Time limit = age && !backups_.empty() ? backups_.back().at - *age : Time{INT64_MIN};
   while (!backups_.empty() && backups_.back().at > limit) backups_.pop_back();
 }
 
-void SimulatedTeam::return_to_backup(services::State& state, Time now) {
+void SimulatedTeam::restore_backup(services::State& state, Time now) {
   const services::State lost = std::exchange(state, {});
   if (!backups_.empty()) {
     Decoder decoder(services::kStateEncoding);
@@ -87,7 +87,7 @@ void SimulatedTeam::return_to_backup(services::State& state, Time now) {
   for (const services::Service& service : lost.services) {
     for (const services::Instance& instance : service.instances) {
       if (services::launch_number_of(instance.task) > state.launches)
-        unknown_.insert(instance.task);
+        unknown_instances_.insert(instance.task);
     }
   }
   auto kept = volume_phases(state);
@@ -99,7 +99,7 @@ void SimulatedTeam::return_to_backup(services::State& state, Time now) {
   state.note_restored(
       std::max(now, Time{milliseconds(static_cast<std::int64_t>(lost.launches)).ns}));
   state.held = !state.services.empty();
-  state.held ? take_receipts(state) : ask(*first_, state);
+  state.held ? record_receipts(state) : request_change(*first_change_, state);
 }
 
 std::map<std::string, services::Change> SimulatedTeam::repairs(const services::State& state) const {
@@ -141,8 +141,8 @@ std::map<std::string, services::Change> SimulatedTeam::repairs(const services::S
   return needed;
 }
 
-Time SimulatedTeam::attend(services::State& state, Time now) {
-  if (std::exchange(restores_, false)) return_to_backup(state, now);
+Time SimulatedTeam::run_maintenance(services::State& state, Time now) {
+  if (std::exchange(restore_pending_, false)) restore_backup(state, now);
   if (has_namespace() && !state.held &&
       (backups_.empty() || now - backups_.back().at >= kBackupInterval)) {
     if (backups_.size() == kBackupsMax) backups_.pop_front();
@@ -150,17 +150,17 @@ Time SimulatedTeam::attend(services::State& state, Time now) {
     Encoder(backups_.back().state, services::kStateEncoding).encode(state);
   }
   const auto needed = repairs(state);
-  std::erase_if(noticed_,
+  std::erase_if(repair_noticed_at_,
                 [&](const auto& one) { return !needed.contains(one.first) || one.second > now; });
   Time next = kTimeMax;
   for (const auto& [name, change] : needed) {
-    Time& noticed = noticed_.try_emplace(name, now).first->second;
-    if (now - noticed >= kPatience) {
+    Time& noticed = repair_noticed_at_.try_emplace(name, now).first->second;
+    if (now - noticed >= kRepairDelay) {
       noticed = now;
       change.resumes() ? static_cast<void>(services::resume(state, change.kind, {.at = now}))
-                       : ask(change, state);
+                       : request_change(change, state);
     }
-    next = std::min(next, noticed + kPatience);
+    next = std::min(next, noticed + kRepairDelay);
   }
   return next;
 }

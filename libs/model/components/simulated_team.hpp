@@ -2,7 +2,7 @@
 //
 // The team remembers which of its changes were acknowledged, so that the checkers can verify them.
 // After a fault erases a disk or the registry, the team does the repairs that only a user may do.
-// It applies the services file again. After kPatience, it resumes the namespace with the stored
+// It applies the services file again. After kRepairDelay, it resumes the namespace with the stored
 // state, stops unknown instances, forgets lost volumes, and reruns a job for which a service waits.
 #pragma once
 
@@ -21,7 +21,7 @@ class ScenarioComponents;
 
 class SimulatedTeam {
  public:
-  static constexpr Duration kPatience = minutes(3);
+  static constexpr Duration kRepairDelay = minutes(3);
 
   // The acknowledged state of one service. No fault may undo this state, except the loss of the
   // registry.
@@ -40,13 +40,15 @@ class SimulatedTeam {
 
   // Requests a change to `state`, as a user would. If the change is refused, the call has no effect
   // on the receipts.
-  void ask(const services::Change& change, services::State& state);
+  void request_change(const services::Change& change, services::State& state);
   // Carries out a pending restore, takes periodic backups, and makes the repairs that are due.
   // Returns the time at which it must be called again.
-  [[nodiscard]] Time attend(services::State& state, Time now);
+  [[nodiscard]] Time run_maintenance(services::State& state, Time now);
 
   void note_erased(const std::string& hostname) { erased_.insert(hostname); }
-  [[nodiscard]] bool has_namespace() const { return first_ && !first_->stack.space.empty(); }
+  [[nodiscard]] bool has_namespace() const {
+    return first_change_ && !first_change_->stack.space.empty();
+  }
   // Makes the next scheduler process start from a backup that is at least `age` old. If `age` is
   // nullopt, the process starts with an empty state.
   void restore(std::optional<Duration> age);
@@ -57,7 +59,9 @@ class SimulatedTeam {
   [[nodiscard]] bool has_lost(const std::string& mark) const { return lost_.contains(mark); }
   // Returns true if the instance is missing from the state because an older backup was restored,
   // and no user has stopped the instance yet. The scheduler must not kill such an instance.
-  [[nodiscard]] bool protects(const Text& instance) const { return unknown_.contains(instance); }
+  [[nodiscard]] bool protects(const Text& instance) const {
+    return unknown_instances_.contains(instance);
+  }
 
  private:
   struct Backup {
@@ -65,20 +69,20 @@ class SimulatedTeam {
     std::string state;
   };
 
-  void take_receipts(const services::State& state);
-  void return_to_backup(services::State& state, Time now);
+  void record_receipts(const services::State& state);
+  void restore_backup(services::State& state, Time now);
   [[nodiscard]] std::map<std::string, services::Change> repairs(const services::State& state) const;
 
-  std::optional<services::Change> first_;
+  std::optional<services::Change> first_change_;
   std::map<std::string, Receipt> receipts_;
   std::set<std::string> deleted_;
   std::set<std::string> lost_;
   std::set<std::string> erased_;
-  std::set<Text> unknown_;
+  std::set<Text> unknown_instances_;
   // For each needed repair, the time at which the team noticed the need or last tried the repair.
-  std::map<std::string, Time> noticed_;
+  std::map<std::string, Time> repair_noticed_at_;
   std::deque<Backup> backups_;
-  bool restores_ = false;
+  bool restore_pending_ = false;
 };
 
 }  // namespace meseta

@@ -46,7 +46,7 @@ std::vector<TraceJob> drawn_stages(std::vector<TraceJob> stages, const TraceLoad
 
 // Returns the indices in `all` of the scaled jobs that were generated from the recorded jobs of
 // `load`.
-std::vector<std::uint32_t> part_of(const ScaledWorkflows& all, const TraceLoad& load) {
+std::vector<std::uint32_t> job_indices_of(const ScaledWorkflows& all, const TraceLoad& load) {
   std::vector<std::uint32_t> which;
   for (std::uint32_t i = 0; i < all.recorded.size(); ++i) {
     if (std::binary_search(load.jobs.begin(), load.jobs.end(), all.recorded[i])) which.push_back(i);
@@ -60,7 +60,7 @@ std::vector<TraceJob> drawn_workflows(const TraceSpec& trace, const TraceLoad& l
                                       const Choices& choices) {
   ScaledWorkflows all = scaled_workflows(trace.jobs, scaling_of(trace, load), choices);
   std::vector<TraceJob> own;
-  for (const std::uint32_t job : part_of(all, load))
+  for (const std::uint32_t job : job_indices_of(all, load))
     unlink_job(own.emplace_back(std::move(all.jobs[job])));
   return own;
 }
@@ -100,7 +100,7 @@ void chain_trace(const Scenario& scenario, const LoadsByFramework& loads, const 
   const auto all = std::make_shared<const ScaledWorkflows>(
       scaled_workflows(trace.jobs, scaling_of(trace, any), choices));
   for (const auto& [framework, load] : loads)
-    selections.push_back({framework, part_of(*all, *load)});
+    selections.push_back({framework, job_indices_of(*all, *load)});
   chains.add(all->jobs, selections, all);
 }
 
@@ -112,10 +112,10 @@ TraceJobs trace_jobs(const Scenario& scenario, const TraceLoad& load, const Choi
     return {.jobs = trace.jobs, .which = load.jobs};
   }
   auto drawn = std::make_shared<const std::vector<TraceJob>>(drawn_jobs(trace, load, choices));
-  TraceJobs made{
+  TraceJobs jobs{
       .jobs = *drawn, .which = std::vector<std::uint32_t>(drawn->size()), .drawn = drawn};
-  std::iota(made.which.begin(), made.which.end(), 0);
-  return made;
+  std::iota(jobs.which.begin(), jobs.which.end(), 0);
+  return jobs;
 }
 
 Duration stage_task_duration(const TraceLoad& load, std::uint32_t stage, std::uint32_t task,
@@ -138,7 +138,8 @@ JobChains* chain_jobs(const Scenario& scenario, const Choices& choices, Census& 
     if (loads.begin()->second->durations.empty() && !keeps_links(scenario.traces[trace])) continue;
     if (!chains) chains = std::make_shared<JobChains>(census);
     chain_trace(scenario, loads, choices, *chains);
-    for (const auto& [framework, load] : loads) census.jobs(framework).follow(chains, framework);
+    for (const auto& [framework, load] : loads)
+      census.jobs(framework).set_chains(chains, framework);
   }
   return chains.get();
 }

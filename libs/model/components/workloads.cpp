@@ -85,13 +85,13 @@ std::unique_ptr<Load> make_load(const Scenario& scenario, const FrameworkSpec& s
   return make_replay(scenario, *spec.trace, choices, census.jobs(framework), classes);
 }
 
-TaskTerms task_terms(const PolicySpec& policy, const FrameworkSpec& spec) {
-  TaskTerms terms{.priorities = priorities_of_role(policy, spec.role),
-                  .grace = spec.grace,
-                  .preemption = policy.preemption.enabled};
-  if (spec.priority) terms.priorities.usual = *spec.priority;
-  if (spec.away_max > 0) terms.away = make_ref(AwayLimit{Text("tasks"), spec.away_max});
-  return terms;
+TaskPreemptionSettings task_settings(const PolicySpec& policy, const FrameworkSpec& spec) {
+  TaskPreemptionSettings settings{.priorities = priorities_of_role(policy, spec.role),
+                                  .grace = spec.grace,
+                                  .preemption = policy.preemption.enabled};
+  if (spec.priority) settings.priorities.usual = *spec.priority;
+  if (spec.away_max > 0) settings.away = make_ref(AwayLimit{Text("tasks"), spec.away_max});
+  return settings;
 }
 
 Placement placement_of(FrameworkSpec::Placement placement) {
@@ -103,9 +103,9 @@ CustomPolicy custom_policy_of(const FrameworkSpec& spec) {
   std::map<std::string, std::string> given;
   for (const PolicyParameter& parameter : spec.parameters) given[parameter.name] = parameter.value;
   Parameters parameters(std::move(given));
-  CustomPolicy made = make_policy_with(spec.policy, parameters);
-  CHECK(made.index() != 0);
-  return made;
+  CustomPolicy policy = make_policy_with(spec.policy, parameters);
+  CHECK(policy.index() != 0);
+  return policy;
 }
 
 // Moves the policy out of `policy` if it has the type `Kind`. Returns null otherwise.
@@ -115,9 +115,9 @@ std::unique_ptr<Kind> take_policy(CustomPolicy& policy) {
   return found == nullptr ? nullptr : std::move(*found);
 }
 
-// Creates the scenario's RuleBook. Returns null if the scenario has no placement rules and no agent
-// labels that services could use.
-std::shared_ptr<RuleBook> rule_book_of(const Scenario& scenario) {
+// Creates the scenario's PlacementLedger. Returns null if the scenario has no placement rules and
+// no agent labels that services could use.
+std::shared_ptr<PlacementLedger> rule_book_of(const Scenario& scenario) {
   const bool labels_matter =
       std::any_of(scenario.frameworks.begin(), scenario.frameworks.end(),
                   [](const FrameworkSpec& one) { return one.runs_services(); }) &&
@@ -132,7 +132,8 @@ std::shared_ptr<RuleBook> rule_book_of(const Scenario& scenario) {
     if (preemption.enabled)
       grace = std::max(grace, std::min(framework.grace, preemption.grace_max));
   }
-  return std::make_shared<RuleBook>(std::move(layout), std::make_shared<Re2Matchers>(), grace);
+  return std::make_shared<PlacementLedger>(std::move(layout), std::make_shared<Re2Matchers>(),
+                                           grace);
 }
 
 }  // namespace
@@ -156,24 +157,24 @@ AgentClasses agent_classes(const Scenario& scenario) {
   for (const AgentClass& agents : scenario.cluster) {
     classes.push_back({Text(agents.name), agents.count, agent_info(agents)});
   }
-  AgentClasses made(std::move(classes));
-  made.set_rules(rule_book_of(scenario));
+  AgentClasses result(std::move(classes));
+  result.set_rules(rule_book_of(scenario));
   PinnedJobs pinned = pinned_jobs(scenario);
-  made.pins() = {.any = pinned.any, .refused = std::move(pinned.refused)};
-  return made;
+  result.pins() = {.any = pinned.any, .refused = std::move(pinned.refused)};
+  return result;
 }
 
 std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const FrameworkSpec& spec,
                                              std::uint32_t framework, const Choices& choices,
                                              AgentClasses& classes, Census& census) {
   if (spec.runs_services()) {
-    const auto& terms = scenario.policy;
+    const auto& settings = scenario.policy;
     auto policy = std::make_unique<services::ServicesPolicy>(
         services::State(),
         std::make_shared<SimulatedServices>(
             spec.changes, scenario.policy.preemption.enabled,
-            services::AgentTimeouts{terms.agent_ping_timeout * terms.max_agent_ping_timeouts,
-                                    terms.agent_reregister_timeout}),
+            services::AgentTimeouts{settings.agent_ping_timeout * settings.max_agent_ping_timeouts,
+                                    settings.agent_reregister_timeout}),
         std::make_shared<Re2Matchers>());
     if (classes.rules() != nullptr) policy->obey(booked_services(*classes.rules()));
     return policy;
@@ -188,7 +189,7 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
                                         .refuse = spec.refuse_seconds,
                                         .placer = placer,
                                         .polls_every = spec.polls_every,
-                                        .tasks = task_terms(scenario.policy, spec)};
+                                        .tasks = task_settings(scenario.policy, spec)};
   if (starts_jobs_whole(spec)) {
     return std::make_unique<JobRunner>(
         following, job_terms(scenario, spec),

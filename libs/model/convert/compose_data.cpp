@@ -18,7 +18,7 @@ std::map<std::string, std::string> folder_names(const std::vector<const ComposeD
   for (const bool paths : {false, true}) {
     for (const ComposeData::Use* const use : uses) {
       if (use->source.starts_with('.') != paths || names.contains(use->source)) continue;
-      std::string name = paths ? label_like(use->source) : use->source;
+      std::string name = paths ? to_valid_name(use->source) : use->source;
       while (!taken.insert(name).second) name += "_";
       names[use->source] = name;
     }
@@ -29,13 +29,13 @@ std::map<std::string, std::string> folder_names(const std::vector<const ComposeD
 }  // namespace
 
 std::string ComposeData::group_of(std::string service) const {
-  while (joined_.contains(service)) service = joined_.at(service);
+  while (group_links_.contains(service)) service = group_links_.at(service);
   return service;
 }
 
 void ComposeData::add(Use use) {
   const std::string first = group_of(first_users_.emplace(use.source, use.service).first->second);
-  if (const std::string own = group_of(use.service); own != first) joined_[own] = first;
+  if (const std::string own = group_of(use.service); own != first) group_links_[own] = first;
   uses_.push_back(std::move(use));
 }
 
@@ -54,22 +54,22 @@ void ComposeData::describe(const Use& use, ServiceDraft& to, bool is_file) const
             use.from);
 }
 
-void ComposeData::obstruct_unless_deployed(const Use& use, const std::string& why, ServiceDraft& to,
-                                           StackDraft& stack) const {
-  use.from.obstruct(why);
-  if (with_project_) stack.cures.push_back({use.from.last_obstacle(), to.name(), use.target});
+void ComposeData::block_unless_deployed(const Use& use, const std::string& why, ServiceDraft& to,
+                                        StackDraft& stack) const {
+  use.from.add_problem(why);
+  if (with_project_) stack.exemptions.push_back({use.from.last_problem(), to.name(), use.target});
   describe(use, to);
 }
 
-void ComposeData::write_unwritten(const Use& use, bool is_shared, StackDraft& stack) const {
+void ComposeData::write_unwritten_volume(const Use& use, bool is_shared, StackDraft& stack) const {
   ServiceDraft& to = *stack.find(use.service);
   if (!use.copy.empty()) {
     if (to.append("mounts", text_node(use.copy), use.from) && !use.read_only)
       report(ComposeCase::FilesAreCopied, use.from);
   } else if (use.source.starts_with('.')) {
-    return obstruct_unless_deployed(use, text_of(ComposeCase::NoFiles, {use.source}), to, stack);
+    return block_unless_deployed(use, text_of(ComposeCase::NoFiles, {use.source}), to, stack);
   } else if (is_shared) {
-    return obstruct_unless_deployed(use, text_of(ComposeCase::NoWriter), to, stack);
+    return block_unless_deployed(use, text_of(ComposeCase::NoWriter), to, stack);
   } else {
     report(ComposeCase::UnwrittenVolume, use.from);
   }
@@ -82,7 +82,7 @@ std::string ComposeData::size_of(const std::vector<const Use*>& uses) const {
   if (with_project_) return "";
   for (const Use* const use : uses) {
     if (!use->size.empty())
-      use->from.obstruct(
+      use->from.add_problem(
           "x-meseta needs masters of version 0.4.0 or later; use --set "
           "services.NAME.data.size=SIZE");
   }
@@ -101,7 +101,7 @@ void ComposeData::write_to(StackDraft& stack) {
     if (written.contains(use.source)) {
       groups[group_of(use.service)].push_back(&use);
     } else {
-      write_unwritten(use, shared.contains(use.source), stack);
+      write_unwritten_volume(use, shared.contains(use.source), stack);
     }
   }
   for (const auto& [first, uses] : groups) write_group(uses, stack);
@@ -116,11 +116,10 @@ void ComposeData::write_group(const std::vector<const Use*>& uses, StackDraft& s
   if (owner == uses.end()) {
     for (const Use* const use : uses) {
       if (!use->copy.empty()) {
-        write_unwritten(*use, is_shared, stack);
+        write_unwritten_volume(*use, is_shared, stack);
         continue;
       }
-      obstruct_unless_deployed(*use, text_of(ComposeCase::NoKeeper), *stack.find(use->service),
-                               stack);
+      block_unless_deployed(*use, text_of(ComposeCase::NoKeeper), *stack.find(use->service), stack);
     }
     return;
   }
@@ -144,7 +143,7 @@ void ComposeData::write_group(const std::vector<const Use*>& uses, StackDraft& s
     YamlNode data = map_node({{"size", keeps ? size : ""}, {"of", keeps ? "" : keeper.name()}});
     data.entries.push_back({.key = "folders", .value = list_node(folders)});
     if (!stack.find(begin.service)->set("data", std::move(data), begin.from))
-      begin.from.obstruct(
+      begin.from.add_problem(
           "its files would be lost with each instance; fix the values that are left out");
   }
   for (const Use* const use : uses) {

@@ -42,15 +42,15 @@ class ComposeData {
   void describe(const Use& use, ServiceDraft& to, bool is_file = false) const;
   // Records an obstacle (a problem that blocks deployment) with the text `why`. The obstacle does
   // not apply if the cluster already has a volume for the source of `use`.
-  void obstruct_unless_deployed(const Use& use, const std::string& why, ServiceDraft& to,
-                                StackDraft& stack) const;
+  void block_unless_deployed(const Use& use, const std::string& why, ServiceDraft& to,
+                             StackDraft& stack) const;
   void write_to(StackDraft& stack);
 
  private:
   [[nodiscard]] std::string group_of(std::string service) const;
   void write_group(const std::vector<const Use*>& uses, StackDraft& stack) const;
 
-  void write_unwritten(const Use& use, bool is_shared, StackDraft& stack) const;
+  void write_unwritten_volume(const Use& use, bool is_shared, StackDraft& stack) const;
   [[nodiscard]] std::string size_of(const std::vector<const Use*>& uses) const;
 
   bool with_project_;
@@ -59,7 +59,7 @@ class ComposeData {
   std::map<std::string, std::string> first_users_;
   // Links the services that share volumes into groups: maps a service to another service of its
   // group. The links lead to the one service that represents the group.
-  std::map<std::string, std::string> joined_;
+  std::map<std::string, std::string> group_links_;
 };
 
 }  // namespace meseta::convert

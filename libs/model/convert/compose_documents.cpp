@@ -20,18 +20,18 @@ constexpr std::size_t kDocumentsMax = 1000;
 // parsed tree (see bytes_of()).
 constexpr std::size_t kDocumentBytesMax = 64U << 20U;
 
-void move_down(YamlNode& node, std::uint32_t lines) {
+void shift_lines(YamlNode& node, std::uint32_t lines) {
   node.place.line += lines;
-  for (YamlNode& item : node.items) move_down(item, lines);
+  for (YamlNode& item : node.items) shift_lines(item, lines);
   for (YamlEntry& entry : node.entries) {
     entry.place.line += lines;
-    move_down(entry.value, lines);
+    shift_lines(entry.value, lines);
   }
 }
 
 // Returns the items of `node` if it is a list, no items if it is missing or null, and otherwise
 // `node` itself as the only item.
-std::span<YamlNode> one_or_more(YamlNode* node) {
+std::span<YamlNode> as_items(YamlNode* node) {
   if (node == nullptr || node->kind == YamlNode::Kind::Null) return {};
   return node->kind == YamlNode::Kind::List ? std::span(node->items) : std::span(node, 1);
 }
@@ -64,12 +64,11 @@ void rebase_paths(YamlNode& root, const fs::path& way) {
   };
   for (YamlEntry& service : entries_at(root, "services")) {
     for (const char* const key : {"env_file", "label_file"}) {
-      for (YamlNode& item : one_or_more(service.value.find(key)))
-        rebase(short_or_key(item, "path"));
+      for (YamlNode& item : as_items(service.value.find(key))) rebase(short_or_key(item, "path"));
     }
     if (YamlNode* const build = service.value.find("build"))
       rebase(short_or_key(*build, "context"));
-    for (YamlNode& volume : one_or_more(service.value.find("volumes"))) {
+    for (YamlNode& volume : as_items(service.value.find("volumes"))) {
       const std::size_t colon = volume.text.find(':');
       if (volume.text.starts_with('.') && colon != std::string::npos)
         volume.text = rebased(volume.text.substr(0, colon)) + volume.text.substr(colon);
@@ -95,7 +94,7 @@ Result<void> fill_environments(YamlNode& root, ComposeVariables& own, ComposeVar
       entry.value = {
           .kind = YamlNode::Kind::Scalar, .place = entry.place, .text = *value, .quoted = true};
     }
-    for (YamlNode& item : one_or_more(service.value.find("environment"))) {
+    for (YamlNode& item : as_items(service.value.find("environment"))) {
       if (item.text.empty() || !own.find(item.text)) continue;
       const auto value = own.insert(item.text);
       TRY(value);
@@ -109,19 +108,19 @@ Result<void> fill_environments(YamlNode& root, ComposeVariables& own, ComposeVar
 // Records as sensitive the environment variables and commands into which interpolate() has just
 // inserted values from env files. Other keys, such as images, ports and counts, hold no secrets.
 void note_sensitive_texts(YamlNode& root, ComposeVariables& variables) {
-  const std::map<const YamlNode*, std::string> filled = variables.take_filled();
+  const std::map<const YamlNode*, std::string> filled = variables.take_interpolated();
   SensitiveTexts& texts = variables.sensitive();
   for (YamlEntry& service : entries_at(root, "services")) {
     for (const YamlEntry& entry : entries_at(service.value, "environment")) {
       if (filled.contains(&entry.value)) texts.add_variable(entry.key + "=" + entry.value.text);
     }
-    for (const YamlNode& item : one_or_more(service.value.find("environment"))) {
+    for (const YamlNode& item : as_items(service.value.find("environment"))) {
       if (filled.contains(&item)) texts.add_variable(item.text);
     }
     YamlNode* const check = service.value.find("healthcheck");
     for (YamlNode* const command : {service.value.find("command"), service.value.find("entrypoint"),
                                     check == nullptr ? nullptr : check->find("test")}) {
-      for (const YamlNode& words : one_or_more(command)) {
+      for (const YamlNode& words : as_items(command)) {
         if (filled.contains(&words)) texts.add_command(filled.at(&words), words.text);
       }
     }
@@ -137,7 +136,7 @@ std::string place_in(const ComposeDocument& document, TextPlace place) {
 
 }  // namespace
 
-bool names_resources(const std::string& key) {
+bool is_resource_key(const std::string& key) {
   return key == "services" || key == "volumes" || key == "networks" || key == "secrets" ||
          key == "configs" || key == "models";
 }
@@ -157,7 +156,7 @@ const MergeTag* ComposeDocuments::tag_of(const YamlNode& node) const {
 
 void ComposeDocuments::add(std::string name, const std::string& text, ForeignYaml yaml,
                            std::string folder) {
-  if (lines_ > 0) move_down(yaml.root, lines_);
+  if (lines_ > 0) shift_lines(yaml.root, lines_);
   for (const auto& [place, tag] : yaml.tags) tags_[{place.first + lines_, place.second}] = tag;
   std::string outline = outline_of(yaml.root);
   all_.push_back(
@@ -168,7 +167,7 @@ void ComposeDocuments::add(std::string name, const std::string& text, ForeignYam
 
 void ComposeDocuments::add_first(ForeignYaml yaml) {
   add(file_.name, file_.text, std::move(yaml), file_.folder);
-  chosen_ = 1;
+  chosen_count_ = 1;
 }
 
 Result<std::size_t> ComposeDocuments::read(const std::string& path, const std::string& folder) {
@@ -197,7 +196,7 @@ Result<std::size_t> ComposeDocuments::read(const std::string& path, const std::s
 Result<void> ComposeDocuments::add_override(const std::string& path) {
   TRY(read(path, file_.folder));
   if (all_.back().root.entries.empty()) all_.pop_back();
-  chosen_ = all_.size();
+  chosen_count_ = all_.size();
   return {};
 }
 
@@ -259,7 +258,7 @@ Result<void> ComposeDocuments::include(YamlNode& item, const ComposeDocument& fr
   };
   const auto paths_at = [&](YamlNode* names) -> Result<std::vector<std::string>> {
     std::vector<std::string> paths;
-    for (const YamlNode& name : one_or_more(names)) {
+    for (const YamlNode& name : as_items(names)) {
       const auto path = path_at(name, from);
       TRY(path);
       paths.push_back(*path);
@@ -289,7 +288,7 @@ Result<void> ComposeDocuments::include(YamlNode& item, const ComposeDocument& fr
     const auto index = read(path, folder);
     if (!index) return refuse_here(index.error().message);
     std::erase_if(all_[*index].root.entries, [](const YamlEntry& entry) {
-      return !names_resources(entry.key) && entry.key != "include";
+      return !is_resource_key(entry.key) && entry.key != "include";
     });
     TRY(add_layer(*index, scope));
     names.push_back(part_name(*index));
@@ -302,8 +301,8 @@ Result<void> ComposeDocuments::include(YamlNode& item, const ComposeDocument& fr
 Result<void> ComposeDocuments::add_layer(std::size_t index, Scope& scope) {
   ComposeDocument& document = all_[index];
   TRY(prepare(document, scope.variables));
-  if (!file_.alone) {
-    for (YamlNode& item : one_or_more(document.root.find("include")))
+  if (!file_.single_file) {
+    for (YamlNode& item : as_items(document.root.find("include")))
       TRY(include(item, document, scope));
     for (YamlEntry& service : entries_at(document.root, "services"))
       TRY(link_bases(service.value, index, scope));
@@ -312,14 +311,14 @@ Result<void> ComposeDocuments::add_layer(std::size_t index, Scope& scope) {
   return {};
 }
 
-Result<void> ComposeDocuments::complete(ComposeVariables& variables) {
+Result<void> ComposeDocuments::interpolate_all(ComposeVariables& variables) {
   main_variables_ = &variables;
   Scope scope{variables, {(fs::path(file_.folder) / fs::path(file_.name).filename()).string()}};
   TRY(add_layer(0, scope));
   std::vector<std::string> outlines{all_.front().outline};
-  for (std::size_t i = chosen_; i < all_.size(); ++i) outlines.push_back(all_[i].outline);
+  for (std::size_t i = chosen_count_; i < all_.size(); ++i) outlines.push_back(all_[i].outline);
   outline_ = outlines.size() == 1 ? outlines.front() : outline_of(list_node(outlines));
-  for (std::size_t i = 1; i < chosen_; ++i) TRY(add_layer(i, scope));
+  for (std::size_t i = 1; i < chosen_count_; ++i) TRY(add_layer(i, scope));
   return {};
 }
 

@@ -3,7 +3,7 @@
 //
 // Compose replaces the variables in each file before it merges the files, and an included project
 // has its own variables. This class does all of that work, so that Docker Compose only has to
-// merge. After complete(), the following holds:
+// merge. After interpolate_all(), the following holds:
 //
 // 1. All variables in the documents have been replaced.
 // 2. All relative paths are relative to the folder of the project.
@@ -24,7 +24,7 @@ namespace meseta::convert {
 
 // Returns true if `key` is a top-level Compose key that defines resources, such as `services` or
 // `volumes`. An included project contributes only these keys to the project that includes it.
-[[nodiscard]] bool names_resources(const std::string& key);
+[[nodiscard]] bool is_resource_key(const std::string& key);
 
 struct ComposeDocument {
   std::string name;  // The name of the file, as notes and error messages show it.
@@ -46,12 +46,12 @@ class ComposeDocuments {
   [[nodiscard]] Result<void> add_override(const std::string& path);
   // Replaces the variables in all documents. Unless `file.alone` is set, also reads all files that
   // `include` and `extends` refer to.
-  [[nodiscard]] Result<void> complete(ComposeVariables& variables);
+  [[nodiscard]] Result<void> interpolate_all(ComposeVariables& variables);
 
   [[nodiscard]] const std::deque<ComposeDocument>& all() const { return all_; }
   // Returns the number of documents that the user chose: the main file and its override files. They
   // are at the front of all().
-  [[nodiscard]] std::size_t chosen() const { return chosen_; }
+  [[nodiscard]] std::size_t chosen_count() const { return chosen_count_; }
   // Returns the root nodes of the documents that contribute to the project. Each root comes after
   // the roots of the documents that it includes or overrides.
   [[nodiscard]] const std::vector<const YamlNode*>& layers() const { return layers_; }
@@ -96,7 +96,7 @@ class ComposeDocuments {
   std::map<const YamlNode*, const YamlNode*> bases_;
   MergeTags tags_;
   ComposeVariables* main_variables_ = nullptr;
-  std::size_t chosen_ = 0;
+  std::size_t chosen_count_ = 0;
   std::size_t tree_bytes_ = 0;
   std::uint32_t lines_ = 0;
   bool has_extends_ = false;

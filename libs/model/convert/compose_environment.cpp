@@ -17,13 +17,13 @@ constexpr std::size_t kVariablesMax = 1000;
 
 // Returns the prefix of the variables that `uses` sets for the service `name`, for example `MY_DB`
 // for `my-db`.
-std::string prefix_of_used(std::string name) {
+std::string uses_variable_prefix(std::string name) {
   for (char& c : name) c = c == '-' ? '_' : static_cast<char>(std::toupper(c));
   return name;
 }
 
 Result<void> read_env_file(const ForeignValue& from, const ForeignFile& file,
-                           ComposeVariables& variables, ComposeVariables::OfService& known,
+                           ComposeVariables& variables, ComposeVariables::ServiceScope& known,
                            ComposeEnvironment& all) {
   const std::string path =
       (std::filesystem::path(file.folder) / from.text(from["path"].text())).lexically_normal();
@@ -33,7 +33,7 @@ Result<void> read_env_file(const ForeignValue& from, const ForeignFile& file,
     if (required || file.content_of(path) != PathContent::Mountable) TRY(text);
     from.note("left out: " + text.error().message);
   }
-  if (!text && required) from.obstruct(text.error().message);
+  if (!text && required) from.add_problem(text.error().message);
   const auto values = variables.parse(text.value_or(""), path, &known, from["format"].is("raw"));
   TRY(values);
   for (const auto& [name, value] : *values) {
@@ -48,7 +48,7 @@ Result<void> read_env_file(const ForeignValue& from, const ForeignFile& file,
 Result<void> read_env_files(const ForeignValue& from, const ForeignFile& file,
                             ComposeVariables& variables, ComposeEnvironment& all) {
   if (!from.given()) return {};
-  ComposeVariables::OfService known;
+  ComposeVariables::ServiceScope known;
   for (const auto& [name, setting] : all) known.environment[name] = setting.value;
   ComposeEnvironment of_files;
   for (const ForeignValue& item : from.is_text() ? std::vector{from} : from.items())
@@ -97,7 +97,7 @@ void mark_env_file_values(const ForeignValue& service, const ComposeEnvironment&
   std::set<std::string> names;
   for (const auto& [name, setting] : all) {
     if (setting.value.empty() || !to.has_variable(name)) continue;
-    if (setting.is_of_env_file || texts.has_variable(name, setting.value)) names.insert(name);
+    if (setting.from_env_file || texts.has_variable(name, setting.value)) names.insert(name);
   }
   for (const ForeignValue& command :
        {service["command"], service["entrypoint"], service["healthcheck"]["test"]}) {
@@ -118,7 +118,7 @@ void mark_env_file_values(const ForeignValue& service, const ComposeEnvironment&
 }
 
 std::string address_in_variables(const ServiceDraft& service) {
-  const std::string prefix = "$" + prefix_of_used(service.name());
+  const std::string prefix = "$" + uses_variable_prefix(service.name());
   return prefix + "_HOST" + (service.has("ports") ? ":" + prefix + "_PORT" : "");
 }
 
@@ -127,12 +127,12 @@ void follow_addresses(const std::map<std::string, std::string>& hosts, ComposeEn
   std::vector<std::string> replaced;
   for (const auto& [name, setting] : all) {
     for (const std::string& host : host_like_words(setting.value)) {
-      if (!hosts.contains(host) || !names_host(name, setting.value, host)) continue;
+      if (!hosts.contains(host) || !refers_to_host(name, setting.value, host)) continue;
       const std::string& id = hosts.at(host);
       const ServiceDraft& other = *stack.find(id);
       const bool used =
-          &other != &to && !other.is_job() && stack.let_wait(to, id, true, setting.from);
-      const std::string prefix = prefix_of_used(other.name());
+          &other != &to && !other.is_job() && stack.add_dependency(to, id, true, setting.from);
+      const std::string prefix = uses_variable_prefix(other.name());
       if (used && name == prefix + "_HOST" && setting.value == host) {
         replaced.push_back(name);
         if (other.has("ports")) replaced.push_back(prefix + "_PORT");

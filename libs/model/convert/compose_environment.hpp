@@ -15,7 +15,7 @@ struct ComposeSetting {
   std::string value;
   ForeignValue from;
   // True if the variable comes from a file in `env_file`, and false if it comes from `environment`.
-  bool is_of_env_file = false;
+  bool from_env_file = false;
 };
 using ComposeEnvironment = std::map<std::string, ComposeSetting>;
 

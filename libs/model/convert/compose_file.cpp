@@ -17,7 +17,7 @@ constexpr const char* kProjectVariable = "COMPOSE_PROJECT_NAME";
 
 // Normalizes a project name as Compose does for COMPOSE_PROJECT_NAME. For example, `My.Shop`
 // becomes `myshop`.
-std::string as_compose_names(const std::string& name) {
+std::string normalize_project_name(const std::string& name) {
   std::string kept;
   for (const unsigned char c : name) {
     if (std::isalnum(c) != 0 || (!kept.empty() && (c == '_' || c == '-')))
@@ -27,8 +27,8 @@ std::string as_compose_names(const std::string& name) {
 }
 
 std::string name_without_key(const ForeignFile& file) {
-  return file.default_space.empty() ? std::filesystem::path(file.folder).filename().string()
-                                    : file.default_space;
+  return file.default_namespace.empty() ? std::filesystem::path(file.folder).filename().string()
+                                        : file.default_namespace;
 }
 
 // Returns the value that COMPOSE_PROJECT_NAME gets when the user has not set that variable. The
@@ -37,7 +37,7 @@ std::string name_without_key(const ForeignFile& file) {
 Result<std::string> name_in_files(const ComposeDocuments& documents, const ForeignFile& file,
                                   const ComposeVariables& variables) {
   std::string name = name_without_key(file);
-  if (file.space == name) return name;
+  if (file.namespace_name == name) return name;
   for (const ComposeDocument& document : documents.all()) {
     const YamlNode* const given = document.root.find("name");
     if (given == nullptr) continue;
@@ -50,28 +50,28 @@ Result<std::string> name_in_files(const ComposeDocuments& documents, const Forei
     TRY(own.interpolate(value, {.file = document.name}, document.lines_before));
     if (!value.text.empty()) name = value.text;
   }
-  return as_compose_names(name);
+  return normalize_project_name(name);
 }
 
 // Returns the value that Meseta 0.3.0 gave to COMPOSE_PROJECT_NAME.
-std::string earlier_variable(const YamlNode& root, const ForeignFile& file,
-                             const ComposeVariables& variables) {
+std::string legacy_project_name(const YamlNode& root, const ForeignFile& file,
+                                const ComposeVariables& variables) {
   const std::string unnamed = name_without_key(file);
   const YamlNode* const name = root.find("name");
-  const bool is_named = name != nullptr && !name->text.empty() && file.space != unnamed;
+  const bool is_named = name != nullptr && !name->text.empty() && file.namespace_name != unnamed;
   return variables.find(kProjectVariable).value_or(is_named ? name->text : unnamed);
 }
 
-// Records an obstacle if a file that is read with ForeignFile::alone has `include` or an override
-// file. Meseta 0.3.0 refused such projects, so no existing deployment depends on reading them
-// alone.
-void obstruct_alone(const ForeignValue& root, const ForeignFile& file) {
+// Records an obstacle if a file that is read with ForeignFile::single_file has `include` or an
+// override file. Meseta 0.3.0 refused such projects, so no existing deployment depends on reading
+// them alone.
+void check_single_file(const ForeignValue& root, const ForeignFile& file) {
   const std::filesystem::path stem = file.folder / std::filesystem::path(file.name).stem();
   const auto exists = [&](const char* ending) {
     return file.is_file && file.is_file(stem.string() + ending);
   };
   if (root["include"].given() || exists(".override.yaml") || exists(".override.yml"))
-    root.obstruct("the file cannot be deployed alone");
+    root.add_problem("the file cannot be deployed alone");
 }
 
 void remove_key(YamlNode& map, const char* key) {
@@ -81,11 +81,11 @@ void remove_key(YamlNode& map, const char* key) {
 Result<YamlNode> whole_project(const ComposeDocuments& documents, const ForeignFile& file,
                                ForeignNotes& notes) {
   YamlNode root = without_merging(documents);
-  if (file.alone) obstruct_alone({root, notes}, file);
+  if (file.single_file) check_single_file({root, notes}, file);
   // The notes point to nodes of a tree that is about to change, so forget these pointers.
   notes.read.clear();
   notes.indexes.clear();
-  if (!file.alone) remove_key(root, "include");
+  if (!file.single_file) remove_key(root, "include");
   if (!documents.needs_merging()) return root;
   auto merged = merged_by_compose(documents, file);
   TRY(merged);
@@ -100,7 +100,7 @@ Result<YamlNode> whole_project(const ComposeDocuments& documents, const ForeignF
   }
   const std::string what =
       documents.all().size() > 1 ? "merge " + documents.all()[1].name : "apply `extends`";
-  notes.obstacles.emplace_back(
+  notes.problems.emplace_back(
       1, "Docker Compose is needed to " + what +
              "; install `docker compose`, or `docker-compose` version 2 or later");
   if (YamlNode* const services = root.find("services")) {
@@ -117,8 +117,8 @@ bool has_extending_service(const YamlNode& root) {
 }
 
 // Returns the override files and the choice of env files that are ignored when `file` is read with
-// ForeignFile::alone.
-std::vector<std::string> further_inputs_of(const ForeignFile& file) {
+// ForeignFile::single_file.
+std::vector<std::string> extra_inputs_of(const ForeignFile& file) {
   ForeignNotes unused;
   const auto inputs = inputs_of(file, unused);
   if (!inputs) return {"COMPOSE_ENV_FILES"};
@@ -132,26 +132,26 @@ std::vector<std::string> further_inputs_of(const ForeignFile& file) {
 }  // namespace
 
 Result<ComposeFile> read_compose(ForeignYaml yaml, const ForeignFile& file, ForeignNotes& notes) {
-  auto inputs = file.alone ? inputs_alone(file, notes) : inputs_of(file, notes);
+  auto inputs = file.single_file ? single_file_inputs(file, notes) : inputs_of(file, notes);
   TRY(inputs);
   ComposeFile read{.variables = {std::move(inputs->variables), notes},
-                   .further_inputs = further_inputs_of(file)};
+                   .extra_inputs = extra_inputs_of(file)};
   read.variables.set_shell(file.variables);
   read.identity.given_name = read.variables.find(kProjectVariable).value_or("");
-  read.identity.earlier_name = earlier_variable(yaml.root, file, read.variables);
+  read.identity.legacy_name = legacy_project_name(yaml.root, file, read.variables);
   ComposeDocuments documents(file);
   documents.add_first(std::move(yaml));
   for (const std::string& path : inputs->overrides) TRY(documents.add_override(path));
   const auto name = name_in_files(documents, file, read.variables);
   TRY(name);
   const std::string value = read.identity.given_name.empty() ? *name : read.identity.given_name;
-  read.variables.set(kProjectVariable, file.alone ? read.identity.earlier_name : value);
-  if (value != read.identity.earlier_name && file.text.find(kProjectVariable) != std::string::npos)
-    read.further_inputs.push_back(std::string(kProjectVariable) + "=" + value);
-  TRY(documents.complete(read.variables));
-  if (read.further_inputs.empty() &&
+  read.variables.set(kProjectVariable, file.single_file ? read.identity.legacy_name : value);
+  if (value != read.identity.legacy_name && file.text.find(kProjectVariable) != std::string::npos)
+    read.extra_inputs.push_back(std::string(kProjectVariable) + "=" + value);
+  TRY(documents.interpolate_all(read.variables));
+  if (read.extra_inputs.empty() &&
       (documents.needs_merging() || has_extending_service(documents.all().front().root)))
-    read.further_inputs.emplace_back("`include` and `extends`");
+    read.extra_inputs.emplace_back("`include` and `extends`");
   auto root = whole_project(documents, file, notes);
   TRY(root);
   read.root = *std::move(root);

@@ -21,9 +21,9 @@ struct ComposeFile {
   ComposeIdentity identity;
   LineOwners owners;
   std::string texts;  // The texts of all files of the project.
-  // The files and variables that affect the project but are ignored with ForeignFile::alone. See
-  // Conversion::further_inputs.
-  std::vector<std::string> further_inputs;
+  // The files and variables that affect the project but are ignored with ForeignFile::single_file.
+  // See Conversion::extra_inputs.
+  std::vector<std::string> extra_inputs;
 };
 
 // Reads the whole Compose project whose main file is `file`. `yaml` is the parsed text of `file`.

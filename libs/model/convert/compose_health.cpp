@@ -26,7 +26,7 @@ YamlNode check_of_file(std::vector<std::string> words, const NewerKeys& newer) {
   const bool needs_shell = words.front() == "CMD-SHELL";
   words.erase(words.begin());
   YamlNode check = map_node({{"interval", "30s"}, {"timeout", "30s"}, {"failures", "3"}});
-  if (!needs_shell && newer.are_known()) {
+  if (!needs_shell && newer.are_supported()) {
     check.entries.insert(check.entries.begin(), {.key = "arguments", .value = list_node(words)});
     return check;
   }
@@ -39,12 +39,12 @@ YamlNode check_of_file(std::vector<std::string> words, const NewerKeys& newer) {
 
 ComposeCheck convert_image_check(const ForeignValue& from, ServiceDraft& to,
                                  const NewerKeys& newer) {
-  if (to.is_job() || (!newer.are_known() && from.is_empty())) return ComposeCheck::None;
+  if (to.is_job() || (!newer.are_supported() && from.is_empty())) return ComposeCheck::None;
   if (!newer.set("health", map_node({{"image", "true"}}), from)) return ComposeCheck::None;
   copy_check_times(from, to);
   copy_unless_zero("grace", from["start_period"], to);
   copy_unless_zero("grace_interval", from["start_interval"], to);
-  return ComposeCheck::OfImage;
+  return ComposeCheck::FromImage;
 }
 
 }  // namespace
@@ -56,7 +56,8 @@ ComposeCheck convert_compose_health(const ForeignValue& service, ServiceDraft& t
   if (!from["test"].text().empty()) words = {"CMD-SHELL", from["test"].text()};
   if (is_switched_on(from["disable"]) || (!words.empty() && words.front() == "NONE")) {
     from.skip();
-    if (newer.are_known() && !to.is_job()) to.set("health", map_node({{"disable", "true"}}), from);
+    if (newer.are_supported() && !to.is_job())
+      to.set("health", map_node({{"disable", "true"}}), from);
     return ComposeCheck::None;
   }
   if (words.empty()) return convert_image_check(from, to, newer);
@@ -70,13 +71,13 @@ ComposeCheck convert_compose_health(const ForeignValue& service, ServiceDraft& t
   to.copy("health.grace", from["start_period"]);
   if (!from["start_interval"].text().empty())
     report(ComposeCase::CheckHasOneInterval, from["start_interval"]);
-  return ComposeCheck::OfFile;
+  return ComposeCheck::FromFile;
 }
 
 void convert_compose_restart(const ForeignValue& service, ServiceDraft& to,
                              const NewerKeys& newer) {
   const ForeignValue policy = service["deploy"]["restart_policy"];
-  const ForeignValue when = overriding(policy["condition"], service["restart"]);
+  const ForeignValue when = first_given(policy["condition"], service["restart"]);
   const std::string word = when.text();
   const bool is_never = word == "no" || word == "none";
   to.copy("backoff", policy["delay"]);
@@ -89,7 +90,7 @@ void convert_compose_restart(const ForeignValue& service, ServiceDraft& to,
   if (const std::string most = policy["max_attempts"].text("0"); most != "0")
     report(ComposeCase::RestartsAfterFailure, policy["max_attempts"]);
   if (word == "always" || word == "unless-stopped" || word == "any") return;
-  if (word.empty() && !newer.are_known()) return;
+  if (word.empty() && !newer.are_supported()) return;
   if (!word.empty() && !is_never && !word.starts_with("on-failure"))
     return when.reject("expected no, always, on-failure or unless-stopped");
   if (newer.set("restart", text_node("on_failure"), when) && !word.empty() && word != "on-failure")

@@ -7,7 +7,7 @@
 
 namespace meseta::convert {
 
-enum class ComposeCheck : std::uint8_t { None, OfImage, OfFile };
+enum class ComposeCheck : std::uint8_t { None, FromImage, FromFile };
 
 // Converts the service's `healthcheck`. Returns where the resulting check comes from: the image,
 // the Compose file, or None if the service has no check.

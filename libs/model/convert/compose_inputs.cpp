@@ -74,8 +74,7 @@ Result<ComposeVariables::Values> variables_in(const ForeignFile& file, const Pat
   ComposeVariables::Values values = file.variables;
   if (env_choice_of(file).empty()) TRY(add_dot_env(file, folder, values, notes));
   std::vector<std::string> paths;
-  for (const std::string& name :
-       parts_between(',', value_of(file.variables, "COMPOSE_ENV_FILES"))) {
+  for (const std::string& name : split_text(',', value_of(file.variables, "COMPOSE_ENV_FILES"))) {
     if (!name.empty()) paths.push_back((start_folder(file) / name).lexically_normal());
   }
   ComposeVariables variables(values, notes);
@@ -149,7 +148,7 @@ Result<ComposeInputs> inputs_of(const ForeignFile& file, ForeignNotes& notes) {
   return inputs;
 }
 
-Result<ComposeInputs> inputs_alone(const ForeignFile& file, ForeignNotes& notes) {
+Result<ComposeInputs> single_file_inputs(const ForeignFile& file, ForeignNotes& notes) {
   ComposeInputs inputs{.variables = file.variables};
   if (file.files.read(Path(file.folder) / ".env"))
     TRY(add_dot_env(file, file.folder, inputs.variables, notes));

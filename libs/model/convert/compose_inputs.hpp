@@ -33,6 +33,7 @@ struct ComposeInputs {
 [[nodiscard]] Result<ComposeInputs> inputs_of(const ForeignFile& file, ForeignNotes& notes);
 // Returns the inputs that Meseta 0.3.0 used: the variables of the shell and of the `.env` beside
 // the file, and no override files.
-[[nodiscard]] Result<ComposeInputs> inputs_alone(const ForeignFile& file, ForeignNotes& notes);
+[[nodiscard]] Result<ComposeInputs> single_file_inputs(const ForeignFile& file,
+                                                       ForeignNotes& notes);
 
 }  // namespace meseta::convert

@@ -52,7 +52,7 @@ struct GivenEntries {
 enum class MergeLevel : std::uint8_t { Root, Services, Resources, Resource, Inner };
 
 MergeLevel level_below(MergeLevel level, const std::string& key) {
-  if (level == MergeLevel::Root && names_resources(key))
+  if (level == MergeLevel::Root && is_resource_key(key))
     return key == "services" ? MergeLevel::Services : MergeLevel::Resources;
   return level == MergeLevel::Services || level == MergeLevel::Resources ? MergeLevel::Resource
                                                                          : MergeLevel::Inner;
@@ -60,14 +60,14 @@ MergeLevel level_below(MergeLevel level, const std::string& key) {
 
 // Returns the strings by which a list item can be recognized after Compose has rewritten the item,
 // such as the target path of a volume.
-std::vector<std::string> marks_of(const YamlNode& item) {
+std::vector<std::string> item_identifiers(const YamlNode& item) {
   std::vector<std::string> marks;
   for (const char* const key : {"target", "path", "source"}) {
     if (const YamlNode* const value = item.find(key)) marks.push_back(value->text);
   }
   if (item.text.empty()) return marks;
   marks.push_back(item.text);
-  for (const std::string& part : parts_between(':', item.text.substr(0, item.text.find('='))))
+  for (const std::string& part : split_text(':', item.text.substr(0, item.text.find('='))))
     marks.push_back(part);
   return marks;
 }
@@ -86,11 +86,11 @@ void place_items(YamlNode& list, const GivenValues& given) {
   for (const YamlNode* const value : given) {
     for (const YamlEntry& entry : value->entries) places[entry.key] = entry.place;
     for (const YamlNode& item : value->items) {
-      for (const std::string& mark : marks_of(item)) places[mark] = item.place;
+      for (const std::string& mark : item_identifiers(item)) places[mark] = item.place;
     }
   }
   for (YamlNode& item : list.items) {
-    const std::vector<std::string> marks = marks_of(item);
+    const std::vector<std::string> marks = item_identifiers(item);
     const auto known = std::ranges::find_if(marks, [&](auto& one) { return places.contains(one); });
     move_to_place(item, known == marks.end() ? list.place : places.at(*known));
   }
@@ -239,7 +239,7 @@ class DocumentWalk {
   const ComposeDocuments& documents_;
 };
 
-std::string with_names_of_files(std::string text, const ComposeDocuments& documents) {
+std::string with_file_names(std::string text, const ComposeDocuments& documents) {
   for (std::size_t i = 0; i < documents.all().size(); ++i) {
     const std::string part = ComposeDocuments::part_name(i);
     const std::string& name = documents.all()[i].name;
@@ -260,12 +260,12 @@ Result<std::optional<YamlNode>> merged_by_compose(const ComposeDocuments& docume
   MergeRequest request;
   for (std::size_t i = 0; i < documents.all().size(); ++i) {
     walk.write(documents.all()[i].root, false, request.texts[ComposeDocuments::part_name(i)]);
-    if (i < documents.chosen()) request.order.push_back(ComposeDocuments::part_name(i));
+    if (i < documents.chosen_count()) request.order.push_back(ComposeDocuments::part_name(i));
   }
   const auto text = file.merge(request);
   if (!text) {
     return refuse(file.name + ": Docker Compose cannot merge the files: " +
-                  with_names_of_files(text.error().message, documents));
+                  with_file_names(text.error().message, documents));
   }
   if (!*text) return std::nullopt;
   auto merged = parse_foreign_yaml(**text, {.file = "the merged files of " + file.name});

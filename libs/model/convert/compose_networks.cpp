@@ -58,11 +58,12 @@ std::set<std::string> host_like_words(std::string text) {
     return std::isalnum(c) == 0 && c != '-' && c != '_' && c != '.';
   };
   std::ranges::replace_if(text, separates, ' ');
-  const std::vector<std::string> words = parts_between(' ', text);
+  const std::vector<std::string> words = split_text(' ', text);
   return {words.begin(), words.end()};
 }
 
-bool names_host(const std::string& variable, const std::string& value, const std::string& host) {
+bool refers_to_host(const std::string& variable, const std::string& value,
+                    const std::string& host) {
   for (const char* const word :
        {"HOST", "HOSTS", "HOSTNAME", "SERVER", "ADDR", "ADDRESS", "URL", "URI"}) {
     if (value == host && variable.ends_with(word)) return true;
@@ -86,7 +87,8 @@ bool checks_host(const ForeignValue& service, const std::string& host) {
   const ForeignValue test = service["healthcheck"]["test"];
   std::string line = " " + test.peek();
   for (const ForeignValue& word : test.items()) line += " " + word.peek();
-  return names_host("", line, host) || (line + " ").find(" -h " + host + " ") != std::string::npos;
+  return refers_to_host("", line, host) ||
+         (line + " ").find(" -h " + host + " ") != std::string::npos;
 }
 
 void convert_compose_resolver(const ForeignValue& service, const NewerKeys& newer) {
@@ -100,7 +102,7 @@ void convert_compose_resolver(const ForeignValue& service, const NewerKeys& newe
   for (const ForeignValue& item : service["extra_hosts"].items()) {
     const std::string text = item.text();
     const std::size_t end = text.find(text.find('=') == std::string::npos ? ':' : '=');
-    for (const std::string& address : parts_between(',', text.substr(end + 1)))
+    for (const std::string& address : split_text(',', text.substr(end + 1)))
       add_extra_host(text.substr(0, end), address, item, newer);
   }
   for (const auto& [key, own] :
@@ -136,7 +138,7 @@ bool ComposeNetworks::is_plain(const std::string& key) const {
          !network.external && network.shared_with.empty();
 }
 
-bool ComposeNetworks::is_closed(const ForeignValue& service) const {
+bool ComposeNetworks::is_internal_only(const ForeignValue& service) const {
   return has_parts_ && std::ranges::all_of(network_keys_of(service), [&](const std::string& key) {
            return network_of(key).internal;
          });
@@ -218,7 +220,7 @@ void ComposeNetworks::add_names(const ForeignValue& service, StackDraft& stack,
   if (!to.has_one_instance() && checks_host(service, service.key()))
     report(ComposeCase::ChecksOwnName, service["healthcheck"]);
   for (const ForeignValue& link : service["links"].items()) {
-    const std::vector<std::string> parts = parts_between(':', link.peek());
+    const std::vector<std::string> parts = split_text(':', link.peek());
     ServiceDraft* const other = stack.find(parts.front());
     if (other != nullptr && parts.size() > 1)
       add_alias(parts.back(), link, *other, ComposeCase::LinkIsTaken);

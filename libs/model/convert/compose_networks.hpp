@@ -19,8 +19,8 @@ namespace meseta::convert {
 // Returns true if the variable's `value` seems to use `host` as a host name. That is the case if
 // `value` contains it as `redis://db/0` or `db:5432` contain `db`, or if `value` equals `host` and
 // `variable` has a name such as `PGHOST`.
-[[nodiscard]] bool names_host(const std::string& variable, const std::string& value,
-                              const std::string& host);
+[[nodiscard]] bool refers_to_host(const std::string& variable, const std::string& value,
+                                  const std::string& host);
 // Returns true if the health check of the service seems to connect to `host`.
 [[nodiscard]] bool checks_host(const ForeignValue& service, const std::string& host);
 
@@ -37,7 +37,7 @@ class ComposeNetworks {
 
   // Returns true if all networks of the service are internal. Docker publishes no ports for such a
   // service.
-  [[nodiscard]] bool is_closed(const ForeignValue& service) const;
+  [[nodiscard]] bool is_internal_only(const ForeignValue& service) const;
   // Adds the networks and aliases to the services in `stack`. Call this once, after all services
   // have been added to `stack`. `text` is the text of all files of the project.
   void write_to(StackDraft& stack, const std::string& text);

@@ -31,10 +31,10 @@ class UnreadKeyWalk {
   // writes it, and `row` is the table's row for that path, or null if there is no such row.
   void visit(const ForeignValue& value, const std::string& path, const ComposeRow* row,
              bool is_settled = false) {
-    is_settled = is_settled || value.is_read() || value.is_rejected() || explain(value, row);
+    is_settled = is_settled || value.is_read() || value.is_rejected() || note_unread(value, row);
     if (value.is_rejected() && (row == nullptr || !row->is_minor))
       value.warn("is not in effect: the service may fail, or have more rights than the file says");
-    for (const std::string& what : value.warnings()) keep(value, what);
+    for (const std::string& what : value.warnings()) add_warning(value, what);
     for (const ForeignValue& item : value.items()) visit(item, path, row, is_settled);
     for (const ForeignValue& entry : value.entries()) {
       const bool is_name = compose_row_of(path + ".*") != nullptr;
@@ -55,7 +55,7 @@ class UnreadKeyWalk {
  private:
   // Adds the note for a value that the converter did not read. Returns true if nothing more needs
   // to be said about the value, and false if its items and entries need their own notes.
-  static bool explain(const ForeignValue& value, const ComposeRow* row) {
+  static bool note_unread(const ForeignValue& value, const ComposeRow* row) {
     if (row == nullptr) {
       if (value.key() == "x-meseta" && !value.entries().empty()) return false;
       value.note("left out: unknown key");
@@ -75,7 +75,7 @@ class UnreadKeyWalk {
     return value.is_text();
   }
 
-  void keep(const ForeignValue& value, const std::string& what) {
+  void add_warning(const ForeignValue& value, const std::string& what) {
     const std::string key = value.path().substr(std::min(hidden_, value.path().size()));
     const std::string line = without_controls((key.empty() ? "it" : key) + " " + what);
     warnings_.push_back(
@@ -92,7 +92,7 @@ std::set<std::string> names_used(const ForeignValue& service, const std::string&
   std::set<std::string> names;
   for (const ForeignValue& entry : service[kind].entries()) names.insert(entry.key());
   for (const ForeignValue& item : service[kind].items())
-    names.insert(parts_between(':', item.is_text() ? item.peek() : item["source"].peek()).front());
+    names.insert(split_text(':', item.is_text() ? item.peek() : item["source"].peek()).front());
   if (kind == "networks" && names.empty() && !service["network_mode"].given())
     names.insert("default");
   return names;

@@ -15,11 +15,11 @@ ServiceDraft::Port compose_port(const ForeignValue& from) {
     for (const char* const mode : {"host", "ingress"}) from["mode"].skip_if(mode);
     return {.inner = from["target"].text(),
             .host = from["published"].text(),
-            .name = from["name"].given() ? label_like(from["name"].text()) : "",
+            .name = from["name"].given() ? to_valid_name(from["name"].text()) : "",
             .protocol = lower_case(from["protocol"].text("tcp"))};
   }
-  const std::vector<std::string> halves = parts_between('/', from.text());
-  const std::vector<std::string> parts = parts_between(':', halves.front());
+  const std::vector<std::string> halves = split_text('/', from.text());
+  const std::vector<std::string> parts = split_text(':', halves.front());
   if (parts.size() > 2 && parts.front() != "0.0.0.0")
     from.note("is open on all addresses of its agent");
   return {.inner = parts.back(),
@@ -32,7 +32,7 @@ void add_ports_of_agent(const ForeignValue& from, ServiceDraft& to) {
   for (const bool exposed : {false, true}) {
     for (const ForeignValue& item : from[exposed ? "expose" : "ports"].items()) {
       ServiceDraft::Port port = compose_port(item);
-      const std::vector<std::string> range = parts_between('-', port.inner);
+      const std::vector<std::string> range = split_text('-', port.inner);
       const auto first = read_number(range.front());
       const auto last = read_number(range.back());
       if (!first || !last || *last < *first || *last - *first >= kPortRangeSizeMax) {
@@ -55,14 +55,14 @@ void add_ports_of_agent(const ForeignValue& from, ServiceDraft& to) {
 // were already added. As in Compose, a port that is listed twice is added only once.
 void publish_compose_port(const ForeignValue& from, ServiceDraft& to,
                           std::set<std::string>& known) {
-  const std::vector<std::string> halves = parts_between('/', from.text());
-  const std::vector<std::string> parts = parts_between(':', halves.front());
+  const std::vector<std::string> halves = split_text('/', from.text());
+  const std::vector<std::string> parts = split_text(':', halves.front());
   const std::string protocol =
       lower_case(from["protocol"].text(halves.size() > 1 ? halves.back() : "tcp"));
   const std::string ip = from["host_ip"].text(parts.size() > 2 ? parts.front() : "0.0.0.0");
-  const auto inner = parts_between('-', from["target"].text(parts.back()));
+  const auto inner = split_text('-', from["target"].text(parts.back()));
   const auto outer =
-      parts_between('-', from["published"].text(parts.size() > 1 ? parts[parts.size() - 2] : ""));
+      split_text('-', from["published"].text(parts.size() > 1 ? parts[parts.size() - 2] : ""));
   from["mode"].skip_if("ingress");
   const bool keeps_client = from["mode"].is("host");
   from["name"].skip();

@@ -34,7 +34,7 @@ std::string size_under_extension(const ForeignValue& extension) {
   if (entries.size() == 1 && extension["size"].is_text() &&
       compose_size(extension["size"].peek()).ends_with("MB"))
     return compose_size(extension["size"].text());
-  extension.obstruct("expected a size and nothing else, as in x-meseta: {size: 10GB}");
+  extension.add_problem("expected a size and nothing else, as in x-meseta: {size: 10GB}");
   return "";
 }
 
@@ -96,8 +96,8 @@ class ComposeProject {
     for (const ForeignValue& service : all)
       add_service(service, jobs.contains(service.key()), networks);
     data_.write_to(stack_);
-    if (file_.with_project && !left_out_.empty())
-      stack_.project.entries.push_back({.key = "left_out", .value = list_node(left_out_)});
+    if (file_.with_project && !inactive_services_.empty())
+      stack_.project.entries.push_back({.key = "left_out", .value = list_node(inactive_services_)});
     networks.write_to(stack_, file_.text);
     for (const ForeignValue& service : all) {
       ServiceDraft* const draft = stack_.find(service.key());
@@ -121,36 +121,38 @@ class ComposeProject {
   // over the file's `name`. Meseta 0.3.0 had the opposite order, so its choice of namespace is
   // recorded too if it differs.
   void name_project(const ComposeIdentity& identity) {
-    earlier_space_ = label_like(root_["name"].text(identity.earlier_name));
+    legacy_namespace_ = to_valid_name(root_["name"].text(identity.legacy_name));
     const std::string own =
         identity.given_name.empty() ? root_["name"].text() : identity.given_name;
     const std::string written =
         own.empty() ? std::filesystem::path(file_.folder).filename().string() : own;
-    const std::string name = label_like(written);
-    // Unicode can encode `é` as one character, or as `e` followed by an accent. label_like() keeps
-    // the `e` only in the second form, so the same name can result in two different projects.
-    if (file_.space.empty() &&
+    const std::string name = to_valid_name(written);
+    // Unicode can encode `é` as one character, or as `e` followed by an accent. to_valid_name()
+    // keeps the `e` only in the second form, so the same name can result in two different projects.
+    if (file_.namespace_name.empty() &&
         std::ranges::any_of(written, [](unsigned char c) { return c > 127; })) {
       root_["name"].note(quote_input(written) + " becomes " + quote_input(name) +
                          ", but other systems may encode its characters differently, which gives a "
                          "different project name; write `name: " +
                          name + "`");
     }
-    stack_.space = own.empty() && !file_.default_space.empty() ? file_.default_space : name;
-    const bool has_moved = file_.space.empty() && label_like(stack_.space) != earlier_space_;
+    stack_.namespace_name =
+        own.empty() && !file_.default_namespace.empty() ? file_.default_namespace : name;
+    const bool has_moved =
+        file_.namespace_name.empty() && to_valid_name(stack_.namespace_name) != legacy_namespace_;
     if (!file_.with_project) return;
     stack_.project = map_node({{"name", name},
                                {"from_folder", own.empty() ? "true" : ""},
-                               {"names_namespace", file_.space.empty() ? "" : "true"},
+                               {"names_namespace", file_.namespace_name.empty() ? "" : "true"},
                                {"outline", own.empty() ? identity.outline : ""},
                                {"file", std::filesystem::path(file_.name).filename().string() +
-                                            (file_.alone ? kAloneSuffix : "")},
-                               {"earlier_namespace", has_moved ? earlier_space_ : ""}});
+                                            (file_.single_file ? kSingleFileSuffix : "")},
+                               {"earlier_namespace", has_moved ? legacy_namespace_ : ""}});
   }
 
   // Returns the project name that Docker would use as the prefix of the project's network names.
   [[nodiscard]] std::string name_in_docker(const std::string& given_name) const {
-    for (const std::string& name : {file_.space, given_name, root_["name"].peek()}) {
+    for (const std::string& name : {file_.namespace_name, given_name, root_["name"].peek()}) {
       if (!name.empty()) return name;
     }
     return std::filesystem::path(file_.folder).filename();
@@ -167,7 +169,7 @@ class ComposeProject {
   [[nodiscard]] bool is_in_active_profile(const ForeignValue& from) const {
     const std::vector<std::string> own = from["profiles"].texts();
     std::vector<std::string> active =
-        parts_between(',', variables_.find("COMPOSE_PROFILES").value_or(""));
+        split_text(',', variables_.find("COMPOSE_PROFILES").value_or(""));
     for (std::string& name : active) {
       name.erase(name.find_last_not_of(" \t") + 1);
       name.erase(0, name.find_first_not_of(" \t"));
@@ -178,23 +180,23 @@ class ComposeProject {
 
   void add_service(const ForeignValue& from, bool job, const ComposeNetworks& networks) {
     if (!is_in_active_profile(from)) {
-      left_out_.push_back(label_like(from.key()));
+      inactive_services_.push_back(to_valid_name(from.key()));
       return from.leave_out("none of its profiles is in COMPOSE_PROFILES");
     }
-    if (from["extends"].given()) from["extends"].obstruct("the file cannot be deployed alone");
+    if (from["extends"].given()) from["extends"].add_problem("the file cannot be deployed alone");
     if (from["provider"].given()) report_as("provider", from["provider"]);
     if (!from["image"].given() && !from["build"].given()) return from.leave_out("it has no image");
-    ServiceDraft to(stack_.free_name(from.key()), job, file_.private_network);
-    if (!to.set("image", text_node(from["image"].text(earlier_space_ + "-" + to.name())), from))
+    ServiceDraft to(stack_.unused_name(from.key()), job, file_.private_network);
+    if (!to.set("image", text_node(from["image"].text(legacy_namespace_ + "-" + to.name())), from))
       return from.skip();
     if (to.name() != from.key()) report(ComposeCase::Renamed, from, {to.name()});
     if (job && !from["deploy"]["mode"].is("replicated-job")) report(ComposeCase::BecomesJob, from);
-    if (!from["image"].given()) obstruct_build(from["build"], to.name());
+    if (!from["image"].given()) block_build(from["build"], to.name());
     const NewerKeys newer(to, file_.with_project);
     convert_compose_service(from, to, newer);
     // Convert `network_mode` before `sysctls`. If the mode forbids a sysctl, the sysctl is then
     // left out instead of the mode.
-    convert_compose_ports(from, networks.is_closed(from), to);
+    convert_compose_ports(from, networks.is_internal_only(from), to);
     convert_compose_rights(from, to, newer);
     convert_compose_resolver(from, newer);
     for (const ForeignValue& space : from["x-meseta"]["calls"].items())
@@ -213,7 +215,7 @@ class ComposeProject {
     stack_.add(from.key(), std::move(to));
   }
 
-  static void obstruct_build(const ForeignValue& build, const std::string& name) {
+  static void block_build(const ForeignValue& build, const std::string& name) {
     std::string command = "docker build -t REGISTRY/" + name;
     const std::filesystem::path context = build.text(build["context"].text("."));
     if (build["dockerfile"].given())
@@ -231,12 +233,12 @@ class ComposeProject {
     return file_.folder == "/" || inner.empty() || inner.starts_with("..") ? "" : "./" + inner;
   }
 
-  void add_path_of_agent(ComposeData::Use use, ServiceDraft& to) {
+  void add_host_path(ComposeData::Use use, ServiceDraft& to) {
     const std::string path = path_in_result(use.source);
     to.append("volumes", text_node(path + ":" + use.target + (use.read_only ? ":ro" : "")),
               use.from);
     const std::string relative = as_relative(path);
-    if (!relative.empty()) report(ComposeCase::PathOfAgents, use.from, {relative});
+    if (!relative.empty()) report(ComposeCase::HostPath, use.from, {relative});
     if (path.ends_with("/docker.sock")) report(ComposeCase::DockerSocket, use.from);
     const bool is_file = file_.is_file && file_.is_file(path);
     // Record the folder's relative path. If an earlier deployment made a volume for that relative
@@ -255,7 +257,7 @@ class ComposeProject {
         file_.name == "-" && use.source.starts_with('/') && !as_relative(use.source).empty();
     if (is_piped) use.source = as_relative(use.source);
     if (use.source.starts_with('/') || use.source.starts_with('~'))
-      return add_path_of_agent(std::move(use), to);
+      return add_host_path(std::move(use), to);
     const std::string both = path_in_result(use.source) + ":" + use.target;
     const std::string path = (std::filesystem::path(file_.folder) / use.source).lexically_normal();
     const PathContent content = file_.content_of(path);
@@ -264,7 +266,7 @@ class ComposeProject {
     if (content == PathContent::Nothing || !use.copy.empty()) return data_.add(std::move(use));
     if (content == PathContent::TooLarge) {
       const std::string shown = use.source.substr(0, use.source.size() - 1);
-      data_.obstruct_unless_deployed(use, text_of(ComposeCase::TooManyFiles, {shown}), to, stack_);
+      data_.block_unless_deployed(use, text_of(ComposeCase::TooManyFiles, {shown}), to, stack_);
       if (!file_.asks_cluster)
         to.append("volumes", text_node(both + (use.read_only ? ":ro" : "")), use.from);
       return;
@@ -279,12 +281,12 @@ class ComposeProject {
   // Reports an anonymous volume, which is not converted. In Docker, such a volume lasts as long as
   // its container and starts with the image's files. It is an obstacle only if it lies below
   // another volume, which would then hide those files.
-  void add_anonymous(const std::string& target, const ForeignValue& from,
-                     const ForeignValue& service) {
+  void report_anonymous_volume(const std::string& target, const ForeignValue& from,
+                               const ForeignValue& service) {
     const auto [targets, is_new] = mount_targets_.try_emplace(service.key());
     for (const ForeignValue& other :
          is_new ? service["volumes"].items() : std::vector<ForeignValue>()) {
-      const std::vector<std::string> parts = parts_between(':', other.peek());
+      const std::vector<std::string> parts = split_text(':', other.peek());
       targets->second.insert(parts.size() > 1 ? parts[1] : other["target"].peek());
     }
     for (std::size_t end = target.find('/', 1); end < kPathBytesMax;
@@ -299,7 +301,7 @@ class ComposeProject {
   }
 
   void add_volume(const ForeignValue& from, const ForeignValue& service, ServiceDraft& to) {
-    std::vector<std::string> parts = parts_between(':', from.text());
+    std::vector<std::string> parts = split_text(':', from.text());
     const bool binds = from["type"].is("bind");
     if (from["type"].is("tmpfs")) return convert_compose_tmpfs_mount(from, to);
     if (!from.is_text()) {
@@ -314,16 +316,16 @@ class ComposeProject {
                is_switched_on(from["read_only"]) ? "ro" : "rw"};
     }
     if (parts.size() == 1 || parts[0].empty())
-      return add_anonymous(parts[parts.size() == 1 ? 0 : 1], from, service);
+      return report_anonymous_volume(parts[parts.size() == 1 ? 0 : 1], from, service);
     if (parts.size() > 3 || !parts[1].starts_with('/'))
-      return from.obstruct("expected SOURCE:/TARGET");
+      return from.add_problem("expected SOURCE:/TARGET");
     ComposeData::Use use{service.key(), parts[0], parts[1], false, from};
     if (const std::string name = root_["volumes"][parts[0]]["name"].text();
         !name.empty() && std::isalnum(static_cast<unsigned char>(name.front())) != 0)
       use.name = name;
     use.size =
         size_under_extension(from["x-meseta"].otherwise(root_["volumes"][parts[0]]["x-meseta"]));
-    for (const std::string& option : parts_between(',', parts.size() == 3 ? parts[2] : "rw"))
+    for (const std::string& option : split_text(',', parts.size() == 3 ? parts[2] : "rw"))
       use.read_only = read_mount_option(option, from) || use.read_only;
     binds || parts[0].find_first_of("./~") == 0 ? add_bind(std::move(use), to)
                                                 : data_.add(std::move(use));
@@ -350,7 +352,7 @@ class ComposeProject {
     const ServiceDraft* const other = stack_.find(id);
     if (other == nullptr) return true;
     if (other->is_job()) report(ComposeCase::WaitsForJob, from, {quote_input(id)});
-    if (checks_.at(id) != ComposeCheck::OfFile) return true;
+    if (checks_.at(id) != ComposeCheck::FromFile) return true;
     const bool is_checked = checks_host(root_["services"][id], service.key());
     report(is_checked ? ComposeCase::CheckNeedsDependent : ComposeCase::WaitsForHealth, from,
            {quote_input(id)});
@@ -364,15 +366,16 @@ class ComposeProject {
     }
     std::set<std::string> seen;
     for (const ForeignValue& one : all) {
-      const std::string id = one.key().empty() ? parts_between(':', one.text()).front() : one.key();
+      const std::string id = one.key().empty() ? split_text(':', one.text()).front() : one.key();
       const std::string condition = one["condition"].text("service_started");
       const bool uses = !file_.private_network;
       const bool needs_start = !uses && condition == "service_started";
       if (!seen.insert(id).second || (needs_start && !may_wait_for_health(id, from, one)) ||
-          !stack_.let_wait(to, id, uses, one))
+          !stack_.add_dependency(to, id, uses, one))
         continue;
       const ServiceDraft& other = *stack_.find(id);
-      if (needs_start && checks_.at(id) == ComposeCheck::OfImage) to.await_only_start(other.name());
+      if (needs_start && checks_.at(id) == ComposeCheck::FromImage)
+        to.await_only_start(other.name());
       if (uses && !other.is_job())
         one.note(quote_input(id) + " does not resolve as a host name; its address is " +
                  address_in_variables(other));
@@ -419,8 +422,8 @@ class ComposeProject {
   // The container paths at which each service mounts volumes, keyed by the service's id.
   std::map<std::string, std::set<std::string>> mount_targets_;
   ComposeData data_;
-  std::string earlier_space_;  // The namespace that Meseta 0.3.0 would choose for the project.
-  std::vector<std::string> left_out_;  // The services whose profiles are not active.
+  std::string legacy_namespace_;  // The namespace that Meseta 0.3.0 would choose for the project.
+  std::vector<std::string> inactive_services_;  // The services whose profiles are not active.
 };
 
 }  // namespace

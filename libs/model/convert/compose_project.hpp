@@ -13,7 +13,7 @@ namespace meseta::convert {
 struct ComposeIdentity {
   std::string given_name;  // The value of COMPOSE_PROJECT_NAME. Empty if the user has not set it.
   std::string outline;
-  std::string earlier_name;  // The value that Meseta 0.3.0 gave to COMPOSE_PROJECT_NAME.
+  std::string legacy_name;  // The value that Meseta 0.3.0 gave to COMPOSE_PROJECT_NAME.
 };
 
 // Converts the Compose project `root` into the draft of a services file. The variables in `root`

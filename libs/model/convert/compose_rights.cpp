@@ -13,9 +13,9 @@ namespace {
 // Converts one item of Compose's `tmpfs` key. For example, `/run:size=64m,mode=755` becomes
 // `/run:64MB`.
 void convert_compose_tmpfs(const ForeignValue& from, ServiceDraft& to) {
-  const std::vector<std::string> parts = parts_between(':', from.text());
+  const std::vector<std::string> parts = split_text(':', from.text());
   std::string size;
-  for (const std::string& option : parts_between(',', parts.size() > 1 ? parts[1] : "rw")) {
+  for (const std::string& option : split_text(',', parts.size() > 1 ? parts[1] : "rw")) {
     const bool holds = option.empty() || option == "rw" || option == "exec" || option == "nosuid" ||
                        option == "nodev" || option == "mode=1777";
     if (option.starts_with("size=")) {
@@ -30,13 +30,13 @@ void convert_compose_tmpfs(const ForeignValue& from, ServiceDraft& to) {
 }
 
 void convert_compose_device(const ForeignValue& from, ServiceDraft& to, const NewerKeys& newer) {
-  const std::vector<std::string> parts = parts_between(':', from.text(from["source"].text()));
+  const std::vector<std::string> parts = split_text(':', from.text(from["source"].text()));
   const bool moves = parts.size() > 1 && parts[1].starts_with('/');
   const std::string target = from["target"].text(moves ? parts[1] : "");
   const std::string permissions =
       from["permissions"].text(parts.size() > (moves ? 2U : 1U) ? parts.back() : "rwm");
   const auto lacks = [&](char c) { return permissions.find(c) == std::string::npos; };
-  const bool is_read_only = lacks('w') && newer.are_known();
+  const bool is_read_only = lacks('w') && newer.are_supported();
   const std::string item = is_read_only
                                ? parts[0] + ":" + (target.empty() ? parts[0] : target) + ":ro"
                                : parts[0] + (target.empty() ? "" : ":" + target);
@@ -64,7 +64,7 @@ void convert_cpu_limit(const ForeignValue& service, const NewerKeys& newer) {
   constexpr std::uint64_t kQuotaMax = 1'000'000'000'000;
   constexpr std::uint64_t kUsualPeriod = 100'000;
   const ForeignValue cpus =
-      overriding(service["deploy"]["resources"]["limits"]["cpus"], service["cpus"]);
+      first_given(service["deploy"]["resources"]["limits"]["cpus"], service["cpus"]);
   const std::uint64_t period = read_number(service["cpu_period"].text()).value_or(0);
   const ForeignValue quota = service["cpu_quota"];
   for (const char* const none : {"0", "-1"}) quota.skip_if(none);
@@ -80,7 +80,8 @@ void convert_cpu_limit(const ForeignValue& service, const NewerKeys& newer) {
   const std::string text = compose_cpus(std::to_string(thousandths / 1000) + "." + decimals);
   // An instance reserves 0.1 CPUs by default, but cannot reserve more than its limit. Lower the
   // reservation if the limit is smaller.
-  if (thousandths < 100 && newer.are_known()) newer.set("resources.cpus", text_node(text), quota);
+  if (thousandths < 100 && newer.are_supported())
+    newer.set("resources.cpus", text_node(text), quota);
   newer.set("cpu_limit", text_node(text), quota);
 }
 
@@ -98,7 +99,7 @@ void convert_gpu_request(const ForeignValue& from, bool is_gpu, ServiceDraft& to
   const ForeignValue count = from.is_text() ? from : from["count"];
   if (!count.given() && !from["device_ids"].is_empty()) return;
   if (count.given() && !count.is("all") && !count.is("-1")) return to.copy("resources.gpus", count);
-  if (!newer.are_known() || to.set("resources.gpus", text_node("1"), from))
+  if (!newer.are_supported() || to.set("resources.gpus", text_node("1"), from))
     newer.set("all_gpus", text_node("true"), from);
 }
 
@@ -152,7 +153,7 @@ void convert_compose_rights(const ForeignValue& service, ServiceDraft& to, const
   for (const ForeignValue& item : service["devices"].items())
     convert_compose_device(item, to, newer);
   const ForeignValue pids =
-      overriding(service["deploy"]["resources"]["limits"]["pids"], service["pids_limit"]);
+      first_given(service["deploy"]["resources"]["limits"]["pids"], service["pids_limit"]);
   if (!pids.peek().empty() && !pids.is("0") && !pids.is("-1"))
     newer.set("pids_limit", text_node(pids.text()), pids);
   convert_cpu_limit(service, newer);

@@ -55,7 +55,7 @@ void set_compose_words(const char* key, const std::vector<std::string>& words,
   constexpr std::size_t kOlderWordBytesMax = 32'768;
   if (words.empty()) return;
   const auto is_too_long = [&](const std::string& word) {
-    return !newer.are_known() && word.size() > kOlderWordBytesMax;
+    return !newer.are_supported() && word.size() > kOlderWordBytesMax;
   };
   if (std::ranges::any_of(words, is_too_long) ||
       (!to.set(key, list_node(words), from) && !words.front().empty()))
@@ -68,7 +68,7 @@ void convert_compose_command(const ForeignValue& from, ServiceDraft& to, const N
   const std::vector<std::string> words = compose_words(from["command"]);
   const std::vector<std::string> first = compose_words(from["entrypoint"]);
   if (from["entrypoint"].given() && (first.empty() || first.front().empty())) {
-    if (words.empty()) report(ComposeCase::ImageEntrypointStays, from["entrypoint"]);
+    if (words.empty()) report(ComposeCase::ImageEntrypointIsKept, from["entrypoint"]);
     return set_compose_words("entrypoint", words, from["command"], to, newer);
   }
   set_compose_words("command", words, from["command"], to, newer);
@@ -91,10 +91,10 @@ void convert_compose_resources(const ForeignValue& from, ServiceDraft& to) {
   const ForeignValue cpus = reserved["cpus"].otherwise(limits["cpus"]).otherwise(from["cpus"]);
   if (const std::string text = compose_cpus(cpus.text()); !text.empty() && text != "0")
     to.set("resources.cpus", text_node(text), cpus);
-  const ForeignValue most = overriding(limits["memory"], from["mem_limit"]);
+  const ForeignValue most = first_given(limits["memory"], from["mem_limit"]);
   const bool is_limited = !most.text().empty() && most.peek() != "0" && most.peek() != "-1";
   const std::string limit = is_limited ? compose_size(most.text()) : "none";
-  const ForeignValue least = overriding(reserved["memory"], from["mem_reservation"]);
+  const ForeignValue least = first_given(reserved["memory"], from["mem_reservation"]);
   const std::string request = compose_size(least.text(is_limited ? limit : "128m"));
   to.set("resources.mem", text_node(request), least.otherwise(most));
   if (limit != request) to.set("memory_limit", text_node(limit), most);
@@ -103,14 +103,14 @@ void convert_compose_resources(const ForeignValue& from, ServiceDraft& to) {
 // Rewrites a Swarm placement expression for Meseta's agents, for example `node.labels.disk == ssd`
 // to `disk == ssd`. Returns an empty string unless the expression is about a node label or the host
 // name.
-std::string of_agent(const ForeignValue& from) {
+std::string agent_expression(const ForeignValue& from) {
   if (from.peek().starts_with("node.labels.")) return from.text().substr(sizeof("node.labels"));
   return from.peek().starts_with("node.hostname") ? from.text().substr(sizeof("node")) : "";
 }
 
 void convert_compose_placement(const ForeignValue& from, ServiceDraft& to) {
   for (const ForeignValue& item : from["constraints"].items()) {
-    if (const std::string text = of_agent(item); !text.empty())
+    if (const std::string text = agent_expression(item); !text.empty())
       to.append("constraints", text_node(text), item);
   }
   if (const ForeignValue most = from["max_replicas_per_node"]; most.is_text()) {
@@ -118,7 +118,7 @@ void convert_compose_placement(const ForeignValue& from, ServiceDraft& to) {
   }
   for (const ForeignValue& item : from["preferences"].items()) {
     if (to.has("spread")) return;
-    if (const std::string by = of_agent(item["spread"]); !by.empty())
+    if (const std::string by = agent_expression(item["spread"]); !by.empty())
       to.set("spread", text_node(by), item);
   }
 }
@@ -147,7 +147,7 @@ void convert_compose_service(const ForeignValue& from, ServiceDraft& to, const N
   if (deploy["mode"].is("global")) {
     to.set("instances", text_node("all"), deploy["mode"]);
   } else {
-    to.copy("instances", overriding(deploy["replicas"], from["scale"]));
+    to.copy("instances", first_given(deploy["replicas"], from["scale"]));
   }
   convert_compose_resources(from, to);
   convert_compose_container(from, to, newer);

@@ -104,7 +104,7 @@ constexpr auto kComposeRows = std::to_array<ComposeRow>({
     {"platform pull_policy pull_refresh_after", Meaning::Differs,
      "left out: agents pull for their own platform, as `up --pull` says"},
     {"entrypoint", Meaning::Differs, "the image's entry point still runs",
-     Case::ImageEntrypointStays, "empty, without `command`"},
+     Case::ImageEntrypointIsKept, "empty, without `command`"},
     {"tty stdin_open", Meaning::Differs,
      "left out: there is no terminal or input, so a shell exits at once"},
     {"labels label_file annotations deploy.labels volumes.volume.labels /networks.*.labels "
@@ -160,7 +160,7 @@ constexpr auto kComposeRows = std::to_array<ComposeRow>({
     {"volumes", Meaning::Differs, "{PATH} has no files here, so it is a folder in a volume",
      Case::FolderBecomesVolume},
     {"volumes", Meaning::Differs,
-     "is a path on the agents; {./PATH} would be uploaded or become a volume", Case::PathOfAgents,
+     "is a path on the agents; {./PATH} would be uploaded or become a volume", Case::HostPath,
      "absolute, in the project"},
     {"volumes", Meaning::Differs,
      "left out: the volume has no name, so its files are lost with each instance",
@@ -272,14 +272,13 @@ constexpr auto kComposeRows = std::to_array<ComposeRow>({
 
 std::vector<std::string> paths_in(std::string_view keys) {
   std::vector<std::string> paths;
-  for (const std::string& word : parts_between(' ', std::string(keys))) {
+  for (const std::string& word : split_text(' ', std::string(keys))) {
     const std::size_t brace = word.find('{');
     if (brace == std::string::npos) {
       paths.push_back(word);
       continue;
     }
-    for (const std::string& end :
-         parts_between(',', word.substr(brace + 1, word.size() - brace - 2)))
+    for (const std::string& end : split_text(',', word.substr(brace + 1, word.size() - brace - 2)))
       paths.push_back(word.substr(0, brace) + end);
   }
   return paths;
@@ -344,7 +343,7 @@ void report_meaning(ComposeMeaning meaning, const std::string& text, const Forei
   if (meaning == Meaning::Differs) from.note(text);
   if (meaning == Meaning::NotEnforced) from.warn("is not enforced: " + text);
   if (meaning == Meaning::MayNotWork) from.warn("probably will not work: " + text);
-  if (meaning == Meaning::Refused) from.obstruct(text);
+  if (meaning == Meaning::Refused) from.add_problem(text);
 }
 
 }  // namespace meseta::convert

@@ -45,18 +45,20 @@ std::vector<ForeignValue> text_or_items(const ForeignValue& from) {
   return from.peek().empty() ? from.items() : std::vector{from};
 }
 
-ForeignValue overriding(const ForeignValue& first, const ForeignValue& second) {
+ForeignValue first_given(const ForeignValue& first, const ForeignValue& second) {
   if (first.given()) second.skip();
   return first.otherwise(second);
 }
 
 bool NewerKeys::set(const std::string& path, YamlNode value, const ForeignValue& from) const {
-  return are_known_ ? service_.set(path, std::move(value), from) : reject_for_older_master(from);
+  return are_supported_ ? service_.set(path, std::move(value), from)
+                        : reject_for_older_master(from);
 }
 
 bool NewerKeys::append(const std::string& key, const std::string& item,
                        const ForeignValue& from) const {
-  return are_known_ ? service_.append(key, text_node(item), from) : reject_for_older_master(from);
+  return are_supported_ ? service_.append(key, text_node(item), from)
+                        : reject_for_older_master(from);
 }
 
 }  // namespace meseta::convert

@@ -29,15 +29,15 @@ namespace meseta::convert {
 
 // Returns `first` if the file sets it, and otherwise `second`. If `first` is set, also marks
 // `second` as read, because Compose then ignores `second`.
-[[nodiscard]] ForeignValue overriding(const ForeignValue& first, const ForeignValue& second);
+[[nodiscard]] ForeignValue first_given(const ForeignValue& first, const ForeignValue& second);
 
 // NewerKeys sets the service keys that were added in Meseta 0.4.0. If the master is older
-// (`are_known` is false), it leaves out each value with a note instead.
+// (`are_supported` is false), it leaves out each value with a note instead.
 class NewerKeys {
  public:
-  NewerKeys(ServiceDraft& service, bool are_known) : service_(service), are_known_(are_known) {}
+  NewerKeys(ServiceDraft& service, bool are_known) : service_(service), are_supported_(are_known) {}
 
-  [[nodiscard]] bool are_known() const { return are_known_; }
+  [[nodiscard]] bool are_supported() const { return are_supported_; }
   // set() and append() work like the functions of ServiceDraft with these names. They return false
   // if the value is left out.
   bool set(const std::string& path, YamlNode value, const ForeignValue& from) const;
@@ -45,7 +45,7 @@ class NewerKeys {
 
  private:
   ServiceDraft& service_;
-  bool are_known_;
+  bool are_supported_;
 };
 
 }  // namespace meseta::convert

@@ -71,7 +71,7 @@ ComposeVariables ComposeVariables::inner_scope() {
 }
 
 Result<void> ComposeVariables::add_files(const std::vector<std::string>& paths, FileReader& files) {
-  OfService earlier;
+  ServiceScope earlier;
   for (const std::string& path : paths) {
     const auto text = files.read(path);
     TRY(text);
@@ -138,22 +138,22 @@ Result<std::string> ComposeVariables::substitute(std::string_view term, int dept
 Result<std::string> ComposeVariables::expand(std::string_view text, int depth) {
   if (depth > kSubstitutionDepthMax)
     return refuse("variables are nested too deeply; expected at most 16 levels");
-  std::string made;
+  std::string expanded;
   for (;;) {
-    made += take_front(text, text.find('$'));
-    if (take_front(text, 1).empty()) return made;
+    expanded += take_front(text, text.find('$'));
+    if (take_front(text, 1).empty()) return expanded;
     const bool braced = text.starts_with('{');
     const auto term = braced ? take_braced(text) : take_variable_name(text);
     TRY(term);
     if (term->empty() && !braced) {
       if (text.starts_with('$')) text.remove_prefix(1);
-      made += '$';
+      expanded += '$';
       continue;
     }
     const auto value = substitute(*term, depth);
     TRY(value);
     TRY(count_inserted(value->size()));
-    made += *value;
+    expanded += *value;
   }
 }
 
@@ -170,7 +170,7 @@ Result<void> ComposeVariables::interpolate(YamlNode& node, const Sources& source
     return refuse(sources.describe({node.place.line - lines_before, node.place.column}) + ": " +
                   text.error().message);
   }
-  if (has_inserted_from_file_) filled_[&node] = node.text;
+  if (has_inserted_from_file_) interpolated_[&node] = node.text;
   node.text = *std::move(text);
   node.quoted = true;  // The value of a variable is a string, even if it looks like a number.
   return {};
@@ -222,7 +222,7 @@ Result<void> ComposeVariables::take_line(std::string_view& text) {
 
 Result<ComposeVariables::Values> ComposeVariables::parse(std::string_view text,
                                                          const std::string& path,
-                                                         const OfService* service, bool is_raw) {
+                                                         const ServiceScope* service, bool is_raw) {
   std::size_t& parsed_bytes = outermost().parsed_bytes_;
   parsed_bytes += text.size();
   if (parsed_bytes > kParsedBytesMax)

@@ -22,7 +22,7 @@ class ComposeVariables {
 
   // The variables that a service's `env_file` can refer to, in addition to the variables of the
   // project.
-  struct OfService {
+  struct ServiceScope {
     // The variables from the service's `environment`. They take precedence over the earlier lines
     // of the env file.
     Values environment;
@@ -56,8 +56,8 @@ class ComposeVariables {
   [[nodiscard]] bool is_from_file(const std::string& name);
   // Returns the nodes into which interpolate() has inserted a value from an env file since the last
   // call. Each node is mapped to its text before the replacement.
-  [[nodiscard]] std::map<const YamlNode*, std::string> take_filled() {
-    return std::exchange(filled_, {});
+  [[nodiscard]] std::map<const YamlNode*, std::string> take_interpolated() {
+    return std::exchange(interpolated_, {});
   }
   [[nodiscard]] SensitiveTexts& sensitive() { return outermost().sensitive_; }
   [[nodiscard]] const Values& values() const { return values_; }
@@ -73,7 +73,7 @@ class ComposeVariables {
   // Parses the text of an env file, which has lines of the form `NAME=value`, and returns its
   // variables. If `is_raw` is true, quotes and variables in the values are not interpreted.
   [[nodiscard]] Result<Values> parse(std::string_view text, const std::string& path,
-                                     const OfService* service = nullptr, bool is_raw = false);
+                                     const ServiceScope* service = nullptr, bool is_raw = false);
 
  private:
   Result<std::string> expand(std::string_view text, int depth);
@@ -92,10 +92,10 @@ class ComposeVariables {
   // from its lines so far, and what its service provides. They are empty at other times.
   std::string env_file_;
   Values earlier_;
-  const OfService* service_ = nullptr;
+  const ServiceScope* service_ = nullptr;
   // True if a value from an env file has been inserted into the text that is being expanded.
   bool has_inserted_from_file_ = false;
-  std::map<const YamlNode*, std::string> filled_;
+  std::map<const YamlNode*, std::string> interpolated_;
   // The fields below are shared by all included projects, so they are only used in the outermost()
   // object.
   std::set<std::string> not_from_files_;

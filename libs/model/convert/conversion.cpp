@@ -29,18 +29,18 @@ std::uint32_t escaped_unit(std::string_view text) {
 // U+FFFF as such a pair, which the YAML parser does not accept. Apart from that, JSON is valid
 // YAML.
 std::string without_surrogates(std::string_view text) {
-  std::string made;
+  std::string rewritten;
   while (!text.empty()) {
     const std::uint32_t high = escaped_unit(text) - 0xD800;
     const std::uint32_t low = high < 0x400 ? escaped_unit(text.substr(6)) - 0xDC00 : high;
     const std::string_view front = text.substr(0, text.starts_with('\\') ? 2 : 1);
-    made += low < 0x400 ? "\\U" : front;
+    rewritten += low < 0x400 ? "\\U" : front;
     for (int shift = 28; low < 0x400 && shift >= 0; shift -= 4) {
-      made += "0123456789abcdef"[((0x10000 + high * 0x400 + low) >> shift) % 16];
+      rewritten += "0123456789abcdef"[((0x10000 + high * 0x400 + low) >> shift) % 16];
     }
     text.remove_prefix(low < 0x400 ? 12 : front.size());
   }
-  return made;
+  return rewritten;
 }
 
 // Rewrites numbers such as 80.0 as 80, because they are the same number in JSON. The values under
@@ -92,27 +92,28 @@ Result<Conversion> convert_tree(const YamlNode& root, const ForeignFile& file,
     notes.log = nullptr;
     TRY(stack);
     if (stack->ids().empty()) {
-      notes.lines.insert(notes.lines.end(), notes.obstacles.begin(), notes.obstacles.end());
+      notes.lines.insert(notes.lines.end(), notes.problems.begin(), notes.problems.end());
       return refuse(file.name + ": no service can be converted" +
                     (notes.lines.empty() ? kExpectedKinds : ": " + notes.lines.back().second));
     }
-    if (!file.space.empty()) stack->space = file.space;
+    if (!file.namespace_name.empty()) stack->namespace_name = file.namespace_name;
     const ServicesFile result{.name = "the result of " + file.name, .text = stack->text()};
     if (const auto read = parse_stack(result); !read) {
       if (is_last) return tl::unexpected(read.error());
-      log.judge();
+      log.validate();
       continue;
     }
     ForeignValue(root, notes).note_unread();
-    Conversion made{result.text, lines_of(notes.lines, owners), lines_of(notes.obstacles, owners)};
+    Conversion conversion{result.text, lines_of(notes.lines, owners),
+                          lines_of(notes.problems, owners)};
     std::vector<std::string> warnings = lines_of(notes.warnings, owners);
     for (std::string& line : warnings) line.insert(0, "warning: ");
-    made.notes.insert(made.notes.begin(), warnings.begin(), warnings.end());
-    for (const StackDraft::Cure& one : stack->cures) {
-      made.cures.emplace(lines_of({notes.obstacles.at(one.obstacle)}, owners).front(),
-                         Conversion::Cure{one.service, one.target});
+    conversion.notes.insert(conversion.notes.begin(), warnings.begin(), warnings.end());
+    for (const StackDraft::Exemption& one : stack->exemptions) {
+      conversion.exemptions.emplace(lines_of({notes.problems.at(one.problem)}, owners).front(),
+                                    Conversion::Exemption{one.service, one.target});
     }
-    return made;
+    return conversion;
   }
 }
 
@@ -122,12 +123,12 @@ Result<Conversion> convert_compose(ForeignYaml yaml, const ForeignFile& file) {
   TRY(read);
   ForeignFile whole = file;
   whole.text = read->texts;
-  auto made = convert_tree(read->root, file, read->owners, notes, [&] {
+  auto conversion = convert_tree(read->root, file, read->owners, notes, [&] {
     ComposeVariables variables = read->variables;
     return convert_compose_project({read->root, notes}, whole, variables, read->identity);
   });
-  if (made) made->further_inputs = read->further_inputs;
-  return made;
+  if (conversion) conversion->extra_inputs = read->extra_inputs;
+  return conversion;
 }
 
 }  // namespace

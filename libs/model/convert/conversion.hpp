@@ -41,20 +41,21 @@ struct ForeignFile {
   std::string result_folder;
   // The namespace that the user chose. If it is empty, the namespace is named after the Compose
   // project or the Marathon group.
-  std::string space;
+  std::string namespace_name;
   std::map<std::string, std::string> variables;  // The environment variables of the user's shell.
   // True if the services of a Compose file are put into the private network.
   bool private_network = true;
   // The namespace for a Compose project that has no name. If it is empty, the folder's name is
   // used.
-  std::string default_space;
+  std::string default_namespace;
   // Returns what kind of content there is at an absolute path.
   std::function<PathContent(const std::string& path)> content_of;
   // Returns true if the absolute path exists and is not a folder. This function can be null.
   std::function<bool(const std::string& path)> is_file = {};
   // True if the master supports projects. False for a master older than 0.4.0.
   bool with_project = true;
-  // True if the caller will ask the cluster whether the conditions in Conversion::cures are met.
+  // True if the caller will ask the cluster whether the conditions in Conversion::exemptions are
+  // met.
   bool asks_cluster = false;
   // The absolute path of the user's current folder. If it is empty, `folder` is used.
   std::string current_folder = {};
@@ -63,7 +64,7 @@ struct ForeignFile {
   std::function<Result<std::optional<std::string>>(const MergeRequest&)> merge = {};
   // True to read a Compose file as Meseta 0.3.0 did: other Compose files, such as overrides, are
   // ignored, and the `.env` beside the file is always used.
-  bool alone = false;
+  bool single_file = false;
 };
 
 struct Conversion {
@@ -72,22 +73,22 @@ struct Conversion {
   // `warning: `.
   std::vector<std::string> notes;
   // The problems that keep the result from working, in the form `FILE:LINE: key: what`.
-  std::vector<std::string> obstacles;
+  std::vector<std::string> problems;
   // A condition that cancels an obstacle: in the cluster, `service` already has a volume at the
-  // path `target` of its container. `cures` is keyed by the text of the obstacle.
-  struct Cure {
+  // path `target` of its container. `exemptions` is keyed by the text of the obstacle.
+  struct Exemption {
     std::string service;
     std::string target;
   };
-  std::multimap<std::string, Cure> cures = {};
-  // The files and variables that affect the result, but that a conversion with ForeignFile::alone
-  // ignores.
-  std::vector<std::string> further_inputs = {};
+  std::multimap<std::string, Exemption> exemptions = {};
+  // The files and variables that affect the result, but that a conversion with
+  // ForeignFile::single_file ignores.
+  std::vector<std::string> extra_inputs = {};
 };
 
-// The suffix that `project.file` gets if the file was converted with ForeignFile::alone. It cannot
-// be confused with a file name, because file names contain no slash.
-inline constexpr const char* kAloneSuffix = "/alone";
+// The suffix that `project.file` gets if the file was converted with ForeignFile::single_file. It
+// cannot be confused with a file name, because file names contain no slash.
+inline constexpr const char* kSingleFileSuffix = "/alone";
 
 [[nodiscard]] bool is_compose_file(const std::string& name, const std::string& text);
 [[nodiscard]] Result<Conversion> convert_file(const ForeignFile& file);

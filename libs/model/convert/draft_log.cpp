@@ -13,7 +13,7 @@ namespace {
 
 // Marks an edit that was not validated because its key already had too many refusals. The second
 // run does not use this as a verdict, because it may make fewer refused edits than the first run.
-constexpr const char* kNotJudged = "it is not judged";
+constexpr const char* kNotValidated = "it is not judged";
 
 bool have_same_values(const YamlNode& a, const YamlNode& b) {
   const auto same_entry = [](const YamlEntry& one, const YamlEntry& other) {
@@ -32,11 +32,11 @@ void apply_accepted(std::span<const DraftEdit> edits, YamlNode& service) {
 
 // Finds by bisection the edits that the reader refuses and sets their `refusal`. Applies the other
 // edits to `subject`. `refusals` counts the refused edits of each key.
-void judge_edits(DraftSubject& subject, std::span<DraftEdit> edits,
-                 std::map<std::string, std::size_t>& refusals) {
+void validate_edits(DraftSubject& subject, std::span<DraftEdit> edits,
+                    std::map<std::string, std::size_t>& refusals) {
   bool has_open_edit = false;
   for (DraftEdit& edit : edits) {
-    if (refusals[edit.key()] >= kRefusalsPerKeyMax) edit.refusal = kNotJudged;
+    if (refusals[edit.key()] >= kRefusalsPerKeyMax) edit.refusal = kNotValidated;
     has_open_edit = has_open_edit || edit.refusal.empty();
   }
   if (!has_open_edit) return;
@@ -48,8 +48,8 @@ void judge_edits(DraftSubject& subject, std::span<DraftEdit> edits,
     ++refusals[edits.front().key()];
     return;
   }
-  judge_edits(subject, edits.first(edits.size() / 2), refusals);
-  judge_edits(subject, edits.subspan(edits.size() / 2), refusals);
+  validate_edits(subject, edits.first(edits.size() / 2), refusals);
+  validate_edits(subject, edits.subspan(edits.size() / 2), refusals);
 }
 
 }  // namespace
@@ -108,9 +108,9 @@ std::size_t DraftLog::begin_track(const DraftSubject& subject) {
   return next_track_++;
 }
 
-std::optional<std::string> DraftLog::verdict_on(std::size_t track, const DraftEdit& edit) {
+std::optional<std::string> DraftLog::refusal_for(std::size_t track, const DraftEdit& edit) {
   Track& own = tracks_[track];
-  if (!is_judged_) {
+  if (!is_validated_) {
     own.edits.push_back(edit);
     return "";
   }
@@ -118,7 +118,7 @@ std::optional<std::string> DraftLog::verdict_on(std::size_t track, const DraftEd
     const DraftEdit& recorded = own.edits[own.next++];
     if (recorded.kind == edit.kind && recorded.path == edit.path &&
         have_same_values(recorded.value, edit.value)) {
-      if (recorded.refusal != kNotJudged) return recorded.refusal;
+      if (recorded.refusal != kNotValidated) return recorded.refusal;
       own.edits.clear();
       break;
     }
@@ -129,13 +129,13 @@ std::optional<std::string> DraftLog::verdict_on(std::size_t track, const DraftEd
   return std::nullopt;
 }
 
-void DraftLog::judge() {
+void DraftLog::validate() {
   for (Track& track : tracks_) {
     DraftSubject subject = track.start;
     std::map<std::string, std::size_t> refusals;
-    judge_edits(subject, track.edits, refusals);
+    validate_edits(subject, track.edits, refusals);
   }
-  is_judged_ = true;
+  is_validated_ = true;
   next_track_ = 0;
 }
 

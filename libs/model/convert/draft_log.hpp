@@ -3,7 +3,8 @@
 //
 // 1. In the first run of the converter, the log accepts and records all edits. Usually the result
 //    is valid, and the conversion is complete.
-// 2. Otherwise judge() bisects the edits of each service to find the edits that the reader refuses.
+// 2. Otherwise validate() bisects the edits of each service to find the edits that the reader
+// refuses.
 // 3. In the second run, the log returns these verdicts. After a refusal, the edits of a service can
 //    differ from the recorded edits. From then on, each edit of that service is validated alone.
 // 4. Each refusal costs one more parse of the service. So after kRefusalsPerKeyMax edits of one key
@@ -60,13 +61,13 @@ YamlNode& value_at(YamlNode& map, const std::string& key);
 class DraftLog {
  public:
   // Starts a track, which is the list of edits of one subject, and returns its number for
-  // verdict_on(). Call this before the subject's first edit.
+  // refusal_for(). Call this before the subject's first edit.
   [[nodiscard]] std::size_t begin_track(const DraftSubject& subject);
   // Returns the reason why `edit` is refused, or an empty string if it is accepted. Returns nullopt
   // if the log has no verdict, in which case the caller must validate the edit itself.
-  [[nodiscard]] std::optional<std::string> verdict_on(std::size_t track, const DraftEdit& edit);
+  [[nodiscard]] std::optional<std::string> refusal_for(std::size_t track, const DraftEdit& edit);
   // Ends the first run of the converter, and finds out which of the recorded edits are refused.
-  void judge();
+  void validate();
 
  private:
   struct Track {
@@ -78,7 +79,7 @@ class DraftLog {
 
   std::vector<Track> tracks_;
   std::size_t next_track_ = 0;
-  bool is_judged_ = false;
+  bool is_validated_ = false;
 };
 
 }  // namespace meseta::convert

@@ -22,17 +22,17 @@ bool is_partly_read(const YamlNode& node, const ForeignNotes& notes) {
 
 ForeignValue ForeignValue::part(const YamlNode& node, const std::string& step,
                                 std::uint32_t line) const {
-  ForeignValue made(node, *notes_);
-  made.path_ =
+  ForeignValue child(node, *notes_);
+  child.path_ =
       path_ + step.substr(path_.empty() && step.starts_with('.') ? 1 : 0, kShownKeyBytesMax);
-  made.line_ = line;
-  return made;
+  child.line_ = line;
+  return child;
 }
 
 ForeignValue ForeignValue::part(const YamlEntry& entry) const {
-  ForeignValue made = part(entry.value, "." + entry.key, entry.place.line);
-  made.key_ = entry.key;
-  return made;
+  ForeignValue child = part(entry.value, "." + entry.key, entry.place.line);
+  child.key_ = entry.key;
+  return child;
 }
 
 ForeignValue ForeignValue::operator[](const std::string& key) const {
@@ -66,8 +66,8 @@ std::vector<ForeignValue> ForeignValue::entries() const {
   return all;
 }
 
-std::string ForeignValue::text(const std::string& standard) const {
-  if (!is_text()) return standard;
+std::string ForeignValue::text(const std::string& default_value) const {
+  if (!is_text()) return default_value;
   skip();
   return peek();
 }
@@ -103,9 +103,9 @@ void ForeignValue::reject(const std::string& why) const {
   note("left out: " + why);
 }
 
-void ForeignValue::obstruct(const std::string& why) const {
+void ForeignValue::add_problem(const std::string& why) const {
   skip();
-  notes_->obstacles.emplace_back(line_, path_.empty() ? why : path_ + ": " + why);
+  notes_->problems.emplace_back(line_, path_.empty() ? why : path_ + ": " + why);
 }
 
 void ForeignValue::note(const std::string& what) const {
@@ -114,12 +114,12 @@ void ForeignValue::note(const std::string& what) const {
 
 void ForeignValue::warn(const std::string& what) const {
   notes_->warnings.emplace_back(line_, path_ + ": " + what);
-  if (given()) notes_->warned.emplace(node_, what);
+  if (given()) notes_->warnings_by_node.emplace(node_, what);
 }
 
 std::vector<std::string> ForeignValue::warnings() const {
   std::vector<std::string> all;
-  const auto [first, last] = notes_->warned.equal_range(node_);
+  const auto [first, last] = notes_->warnings_by_node.equal_range(node_);
   for (auto one = first; one != last; ++one) all.push_back(one->second);
   return all;
 }

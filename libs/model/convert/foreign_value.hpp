@@ -31,11 +31,11 @@ struct ForeignNotes {
   // The nodes that the converter has read. Everything below such a node also counts as read.
   std::set<const YamlNode*> read;
   Lines lines;
-  Lines obstacles;
+  Lines problems;
   Lines warnings;
   // The texts of `warnings` without the path of the key, keyed by the node that each warning is
   // about.
-  std::multimap<const YamlNode*, std::string> warned;
+  std::multimap<const YamlNode*, std::string> warnings_by_node;
   std::set<const YamlNode*> rejected;  // The values that could not be converted.
 };
 
@@ -65,7 +65,7 @@ class ForeignValue {
 
   // The following functions mark the value as read. is(), is_true() and skip_if() do so only if the
   // value matches.
-  [[nodiscard]] std::string text(const std::string& standard = "") const;
+  [[nodiscard]] std::string text(const std::string& default_value = "") const;
   [[nodiscard]] std::vector<std::string> texts() const;
   [[nodiscard]] bool is(const std::string& text) const;
   [[nodiscard]] bool is_true() const;
@@ -77,9 +77,9 @@ class ForeignValue {
   void reject(const std::string& why) const;
   // Records an obstacle: a problem with this value that keeps the converted file from working like
   // the original. `why` tells the user what to do.
-  void obstruct(const std::string& why) const;
-  // Returns the index of the most recently recorded obstacle in ForeignNotes::obstacles.
-  [[nodiscard]] std::size_t last_obstacle() const { return notes_->obstacles.size() - 1; }
+  void add_problem(const std::string& why) const;
+  // Returns the index of the most recently recorded obstacle in ForeignNotes::problems.
+  [[nodiscard]] std::size_t last_problem() const { return notes_->problems.size() - 1; }
 
   void note(const std::string& what) const;
   // Records a warning, which is a note that is shown before the other notes. `what` is the rest of

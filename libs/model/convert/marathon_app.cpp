@@ -77,7 +77,7 @@ void note_port_variable(const ForeignValue& app, const ForeignValue& mapping, st
   const std::string what =
       name + " holds the container's port, not the agent's port as in Marathon";
   if (!is_used) return mapping["containerPort"].note(what);
-  app["cmd"].obstruct(what + "; use containerPort 0, which makes both the same");
+  app["cmd"].add_problem(what + "; use containerPort 0, which makes both the same");
 }
 
 // Converts the network and the ports of the app. Returns the names of the ports in order, so that
@@ -106,7 +106,7 @@ std::vector<std::string> convert_app_ports(const ForeignValue& from, ServiceDraf
       item["protocol"].note("only tcp is used");
     }
     if (item["name"].given() || !names.empty())
-      port.name = label_like(item["name"].text("port" + std::to_string(names.size())));
+      port.name = to_valid_name(item["name"].text("port" + std::to_string(names.size())));
     // Stop at the first port that is refused, because the later ports would get different indexes.
     if (!to.add_port(port, item)) break;
     if (port.inner != "0") note_port_variable(from, item, names.size());

@@ -78,7 +78,7 @@ Result<void> add_marathon_dependencies(const MarathonMember& member, const AppPo
     budget -= pairs;
     for (const std::string& app : waiting) {
       ServiceDraft& service = *stack.find(app);
-      for (const std::string& other : awaited) stack.let_wait(service, other, false, item);
+      for (const std::string& other : awaited) stack.add_dependency(service, other, false, item);
     }
   }
   return {};
@@ -99,9 +99,9 @@ Result<StackDraft> convert_marathon(const ForeignValue& root) {
       shared.erase(shared.rfind('/', shared.size() - 2) + 1);
     }
   }
-  stack.space = shared == "/" ? "apps" : label_like(shared);
+  stack.namespace_name = shared == "/" ? "apps" : to_valid_name(shared);
   for (const auto& [id, from] : all.apps) {
-    ServiceDraft to(stack.free_name(id.substr(shared.size())), false);
+    ServiceDraft to(stack.unused_name(id.substr(shared.size())), false);
     if (stack.find(id) != nullptr) {
       from.leave_out("an earlier app has the same id");
     } else if (convert_marathon_app(from, to)) {

@@ -12,7 +12,8 @@ namespace meseta::convert {
 
 namespace {
 
-// The maximum length of a derived name. It leaves space for the number that free_name() may append.
+// The maximum length of a derived name. It leaves space for the number that unused_name() may
+// append.
 constexpr std::size_t kDraftNameBytesMax = 57;
 
 static_assert(kDraftServicesMax == services::kServicesMax);
@@ -49,7 +50,7 @@ YamlNode map_node(const std::vector<std::pair<std::string, std::string>>& texts)
   return map;
 }
 
-std::string label_like(const std::string& name) {
+std::string to_valid_name(const std::string& name) {
   std::string label;
   for (const char c : name.substr(0, kDraftNameBytesMax)) {
     if (std::isalnum(static_cast<unsigned char>(c)) != 0) {
@@ -62,7 +63,7 @@ std::string label_like(const std::string& name) {
   return label.empty() ? "app" : label;
 }
 
-std::vector<std::string> parts_between(char separator, const std::string& text) {
+std::vector<std::string> split_text(char separator, const std::string& text) {
   std::vector<std::string> parts(1);
   for (const char c : text) {
     if (c == separator) {
@@ -87,9 +88,9 @@ bool ServiceDraft::is_valid(const DraftEdit& edit, const ForeignValue& from) {
   };
   std::optional<std::string> refusal;
   if (DraftLog* const log = from.log()) {
-    std::optional<std::size_t>& track = is_variable ? track_of_variables_ : track_;
+    std::optional<std::size_t>& track = is_variable ? variables_track_ : track_;
     if (!track) track = log->begin_track(subject());
-    refusal = log->verdict_on(*track, edit);
+    refusal = log->refusal_for(*track, edit);
   }
   if (!refusal) refusal = refusal_after(subject(), {&edit, 1});
   if (refusal->empty()) return true;
@@ -140,17 +141,17 @@ bool ServiceDraft::add_port(Port port, const ForeignValue& from) {
   return append("ports", map.entries.size() == 1 ? text_node(port.inner) : std::move(map), from);
 }
 
-std::string StackDraft::free_name(const std::string& name) const {
-  std::string label = label_like(name);
+std::string StackDraft::unused_name(const std::string& name) const {
+  std::string label = to_valid_name(name);
   for (int number = 2; services_.contains(label); ++number) {
-    label = label_like(name) + "-" + std::to_string(number);
+    label = to_valid_name(name) + "-" + std::to_string(number);
   }
   return label;
 }
 
 void StackDraft::add(const std::string& id, ServiceDraft service) {
   service.number_ = ids_.size();
-  waiting_.emplace_back().awaited.set(service.number_);
+  dependencies_.emplace_back().awaited.set(service.number_);
   ids_.push_back(id);
   names_[id] = service.name();
   services_.emplace(names_[id], std::move(service));
@@ -160,24 +161,24 @@ ServiceDraft* StackDraft::find(const std::string& id) {
   return names_.contains(id) ? &services_.at(names_[id]) : nullptr;
 }
 
-bool StackDraft::let_wait(ServiceDraft& service, const std::string& id, bool wants_address,
-                          const ForeignValue& from) {
+bool StackDraft::add_dependency(ServiceDraft& service, const std::string& id, bool wants_address,
+                                const ForeignValue& from) {
   const ServiceDraft* const other = find(id);
   if (other == nullptr) {
     from.leave_out(quote_input(id) + " is not among the converted services");
     return false;
   }
-  const auto& awaited = waiting_[other->number_].awaited;
+  const auto& awaited = dependencies_[other->number_].awaited;
   if (awaited[service.number_]) {
     from.note("cannot wait for " + quote_input(id) + ", as that would be a cycle");
     return false;
   }
-  if (!waiting_[service.number_].awaited[other->number_])
-    waiting_[other->number_].waiters.push_back(service.number_);
+  if (!dependencies_[service.number_].awaited[other->number_])
+    dependencies_[other->number_].waiters.push_back(service.number_);
   // Add the other service's dependencies to `service` and to all services that wait for `service`.
   // A service that already waits for the other service has them all, so the search stops there.
   for (std::vector<std::size_t> left{service.number_}; !left.empty();) {
-    Waiting& next = waiting_[left.back()];
+    Dependencies& next = dependencies_[left.back()];
     left.pop_back();
     if (next.awaited[other->number_]) continue;
     next.awaited |= awaited;
@@ -189,7 +190,7 @@ bool StackDraft::let_wait(ServiceDraft& service, const std::string& id, bool wan
 
 std::string StackDraft::text() const {
   YamlNode root =
-      map_node({{"namespace", space}, {"private_network", private_network ? "true" : ""}});
+      map_node({{"namespace", namespace_name}, {"private_network", private_network ? "true" : ""}});
   if (project.kind == YamlNode::Kind::Map) value_at(root, "project") = project;
   for (const std::string& id : ids_) {
     const ServiceDraft& service = services_.at(names_.at(id));

@@ -25,9 +25,9 @@ struct DraftEdit;
 
 // Turns `name` into a valid name for a service or a namespace. For example, `My_App` becomes
 // `my-app`.
-[[nodiscard]] std::string label_like(const std::string& name);
+[[nodiscard]] std::string to_valid_name(const std::string& name);
 // Splits `text` at each `separator`. Empty parts are kept, so the result has at least one part.
-[[nodiscard]] std::vector<std::string> parts_between(char separator, const std::string& text);
+[[nodiscard]] std::vector<std::string> split_text(char separator, const std::string& text);
 
 inline constexpr std::size_t kDraftServicesMax = 1000;
 
@@ -78,7 +78,7 @@ class ServiceDraft {
   bool is_private_;
   // The number of this service's track in the DraftLog. It is set at the first edit.
   std::optional<std::size_t> track_;
-  std::optional<std::size_t> track_of_variables_;
+  std::optional<std::size_t> variables_track_;
   std::map<std::string, std::size_t> refusals_;  // The number of refused edits of each key.
   std::size_t number_ = 0;                       // The position of this service in the StackDraft.
   std::vector<std::string> variables_;
@@ -92,22 +92,22 @@ class ServiceDraft {
 
 class StackDraft {
  public:
-  // A condition that cancels an obstacle, like Conversion::Cure. `obstacle` is the index of the
-  // obstacle in ForeignNotes::obstacles.
-  struct Cure {
-    std::size_t obstacle;
+  // A condition that cancels an obstacle, like Conversion::Exemption. `obstacle` is the index of
+  // the obstacle in ForeignNotes::problems.
+  struct Exemption {
+    std::size_t problem;
     std::string service;
     std::string target;
   };
 
-  std::string space;
+  std::string namespace_name;
   bool private_network = false;
   // The value of the `project` key in the services file. A null node if the file has no such key.
   YamlNode project;
-  std::vector<Cure> cures;
+  std::vector<Exemption> exemptions;
 
   // Returns a valid service name that is derived from `name` and that no service has yet.
-  [[nodiscard]] std::string free_name(const std::string& name) const;
+  [[nodiscard]] std::string unused_name(const std::string& name) const;
   // Adds a service. `id` is the name that the service has in the Compose or Marathon file.
   void add(const std::string& id, ServiceDraft service);
   [[nodiscard]] ServiceDraft* find(const std::string& id);
@@ -115,20 +115,20 @@ class StackDraft {
   // Makes `service` wait for the service `id`: through `uses` if `wants_address` is true and `id`
   // is not a job, and otherwise through `depends_on`. Returns false and adds a note if `id` is
   // unknown or the dependency would create a cycle.
-  bool let_wait(ServiceDraft& service, const std::string& id, bool wants_address,
-                const ForeignValue& from);
+  bool add_dependency(ServiceDraft& service, const std::string& id, bool wants_address,
+                      const ForeignValue& from);
 
   [[nodiscard]] std::string text() const;
 
  private:
   // The dependencies of one service. Services are identified here by their position in `ids_`.
-  struct Waiting {
+  struct Dependencies {
     // The services that this service waits for, directly or indirectly, and this service itself.
     std::bitset<kDraftServicesMax> awaited;
     std::vector<std::size_t> waiters;  // The services that wait directly for this service.
   };
 
-  std::vector<Waiting> waiting_;
+  std::vector<Dependencies> dependencies_;
   std::vector<std::string> ids_;
   std::map<std::string, std::string> names_;      // The name of each service, keyed by its id.
   std::map<std::string, ServiceDraft> services_;  // The services, keyed by name.

@@ -50,7 +50,7 @@ AgentClass build_class(const scenario::AgentClass& from, const Building& buildin
           .attributes = from.attributes(),
           .domain = from.domain(),
           .agent_names = {from.names().begin(), from.names().begin() + named},
-          .terms = build_agent_terms(from, building),
+          .terms = build_agent_settings(from, building),
           .price = price,
           .count_max = from.has_count_max() ? std::optional(from.count_max()) : std::nullopt,
           .purchase_price = purchase_price};
@@ -106,16 +106,16 @@ std::string cpus_text(std::int64_t milli) {
 // resources, as in `G2-96c-384g-8gpu`, `cpu-32c-256g` or `cpu-1.500c-2g`.
 AgentClass class_of_shape(const TraceNode& node) {
   const std::string cpus = cpus_text(node.cpus_milli);
-  AgentClass made;
-  made.name =
+  AgentClass agent_class;
+  agent_class.name =
       (node.model.empty() ? "cpu" : node.model) + "-" + cpus + "c-" + mem_text(node.mem_mib);
-  made.resources = "cpus:" + cpus + ";mem:" + std::to_string(node.mem_mib);
+  agent_class.resources = "cpus:" + cpus + ";mem:" + std::to_string(node.mem_mib);
   if (node.cards > 0) {
-    made.name += "-" + std::to_string(node.cards) + "gpu";
-    made.resources += ";gpus:" + std::to_string(node.cards);
+    agent_class.name += "-" + std::to_string(node.cards) + "gpu";
+    agent_class.resources += ";gpus:" + std::to_string(node.cards);
   }
-  made.gpu_model = node.model;
-  return made;
+  agent_class.gpu_model = node.model;
+  return agent_class;
 }
 
 // Groups the nodes of a trace into classes, one for each combination of GPU model and resources.
@@ -145,20 +145,21 @@ std::vector<AgentClass> build_cluster(const scenario::Scenario& from,
   std::vector<AgentClass> cluster;
   std::set<std::string> names;
   std::uint64_t agents = 0;
-  const auto add = [&](AgentClass made, const google::protobuf::Message& at) {
-    agents += made.count;
-    if (!names.insert(made.name).second) {
+  const auto add = [&](AgentClass new_class, const google::protobuf::Message& at) {
+    agents += new_class.count;
+    if (!names.insert(new_class.name).second) {
       building.refuse(at, "name",
-                      "two classes of agents have the name " + quote_input(made.name) +
+                      "two classes of agents have the name " + quote_input(new_class.name) +
                           "; expected unique names");
     }
-    cluster.push_back(std::move(made));
+    cluster.push_back(std::move(new_class));
   };
   for (const auto& agent_class : from.cluster()) {
     add(build_class(agent_class, building), agent_class);
   }
   for (const LoadedTrace& trace : traces) {
-    for (AgentClass& made : classes_of_nodes(trace.nodes)) add(std::move(made), *trace.source);
+    for (AgentClass& trace_class : classes_of_nodes(trace.nodes))
+      add(std::move(trace_class), *trace.source);
   }
   check_agent_names(from, cluster, building);
   if (agents == 0) {
@@ -176,16 +177,16 @@ std::vector<AgentClass> build_cluster(const scenario::Scenario& from,
 
 std::vector<FreePlaces> build_free_places(const scenario::Scenario& from,
                                           const Building& building) {
-  std::vector<FreePlaces> made;
+  std::vector<FreePlaces> free_places;
   for (const scenario::FreePlaces& places : from.free_places()) {
     if (!is_domain(places.domain())) {
       building.refuse(places, "domain",
                       "free_places has the key " + quote_input(places.domain()) +
                           "; expected a domain such as dc/rack-a");
     }
-    made.push_back({places.domain(), places.count()});
+    free_places.push_back({places.domain(), places.count()});
   }
-  return made;
+  return free_places;
 }
 
 }  // namespace meseta

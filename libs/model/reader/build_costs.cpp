@@ -40,34 +40,34 @@ CostProfile build_profile(const scenario::Costs& from, FileReader& files,
 }
 
 CostSpec own_costs(const scenario::Costs& from) {
-  CostSpec made;
-  made.receive = nanoseconds(from.receive());
-  made.inbox_max = from.inbox_max();
-  made.inbox_per_session_max = from.inbox_per_session_max();
+  CostSpec costs;
+  costs.receive = nanoseconds(from.receive());
+  costs.inbox_max = from.inbox_max();
+  costs.inbox_per_session_max = from.inbox_per_session_max();
   const auto& type = *scenario::MessageCosts::descriptor();
   for (int i = 0; i < type.field_count(); ++i) {
     const auto& field = *type.field(i);
     const std::int64_t cost = from.handle().GetReflection()->GetInt64(from.handle(), &field);
     if (cost > 0)
-      made.handle.push_back({.type = std::string(field.name()), .cost = nanoseconds(cost)});
+      costs.handle.push_back({.type = std::string(field.name()), .cost = nanoseconds(cost)});
   }
-  std::sort(made.handle.begin(), made.handle.end(),
+  std::sort(costs.handle.begin(), costs.handle.end(),
             [](const auto& a, const auto& b) { return a.type < b.type; });
-  return made;
+  return costs;
 }
 
 }  // namespace
 
 CostSpec build_costs(const scenario::Costs& from, FileReader& files, const Building& building) {
-  CostSpec made = own_costs(from);
-  made.master = build_profile(from, files, building);
-  if (made.master.empty() || made.receive > Duration{} || !made.handle.empty()) return made;
+  CostSpec costs = own_costs(from);
+  costs.master = build_profile(from, files, building);
+  if (costs.master.empty() || costs.receive > Duration{} || !costs.handle.empty()) return costs;
   // A real master under load stops reading from its connections instead of breaking sessions. So if
   // the costs come only from a profile, the inboxes are practically unlimited by default.
-  if (!building.places.given(from, "inbox_max")) made.inbox_max = kLongestInbox;
+  if (!building.places.given(from, "inbox_max")) costs.inbox_max = kLongestInbox;
   if (!building.places.given(from, "inbox_per_session_max"))
-    made.inbox_per_session_max = kLongestInbox;
-  return made;
+    costs.inbox_per_session_max = kLongestInbox;
+  return costs;
 }
 
 }  // namespace meseta

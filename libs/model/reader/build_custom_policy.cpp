@@ -31,17 +31,17 @@ void check_policy_parameters(const scenario::Framework& from, const Parameters& 
 }
 
 void check_policy_load(const scenario::Framework& from, const CustomPolicy& policy,
-                       const Building& building, FrameworkSpec& made) {
+                       const Building& building, FrameworkSpec& spec) {
   const std::string name = "policy " + quote_input(from.policy());
-  const bool has_load = made.service || made.batch || made.trace;
+  const bool has_load = spec.service || spec.batch || spec.trace;
   const std::string start = from.has_trace() ? "start" : "stages_start";
   const auto refuse_start = [&](const std::string& why) {
     from.has_trace() ? building.refuse(from.trace(), start, why)
                      : building.refuse(from, start, why);
   };
   if (std::holds_alternative<std::unique_ptr<SchedulerPolicy>>(policy)) {
-    if (made.grace > Duration{} || made.away_max > 0) {
-      const char* const field = made.away_max > 0 ? "away_max" : "grace";
+    if (spec.grace > Duration{} || spec.away_max > 0) {
+      const char* const field = spec.away_max > 0 ? "away_max" : "grace";
       building.refuse(from, field, name + " defines its own tasks; expected no " + field);
     }
     if (!has_load) return;
@@ -51,31 +51,31 @@ void check_policy_load(const scenario::Framework& from, const CustomPolicy& poli
     if (!has_load) {
       building.refuse(from, "policy",
                       name + " has no tasks to place; expected one of service, batch, trace");
-    } else if (made.trace && made.trace->start != TraceLoad::Start::Apart) {
+    } else if (spec.trace && spec.trace->start != TraceLoad::Start::Apart) {
       refuse_start(name + " places single tasks, not whole jobs; expected " + start + ": apart");
     }
-  } else if (!made.trace) {
+  } else if (!spec.trace) {
     building.refuse(from, "policy", name + " has no jobs to order; expected a trace");
   } else if (from.trace().start() == scenario::TracePart::APART ||
              from.stages_start() == scenario::TracePart::APART) {
     refuse_start(start + " is 'apart', but " + name + " orders whole jobs; expected easy or fcfs");
-  } else if (made.trace->start == TraceLoad::Start::Apart) {
-    made.trace->start = TraceLoad::Start::Easy;
+  } else if (spec.trace->start == TraceLoad::Start::Apart) {
+    spec.trace->start = TraceLoad::Start::Easy;
   }
 }
 
 }  // namespace
 
 void build_custom_policy(const scenario::Framework& from, const Building& building,
-                         FrameworkSpec& made) {
+                         FrameworkSpec& spec) {
   if (from.policy().empty()) {
     if (from.parameters().empty()) return;
     return building.refuse(from, "parameters", "parameters is given without policy; expected both");
   }
-  made.policy = from.policy();
+  spec.policy = from.policy();
   std::map<std::string, std::string> given;
   for (const scenario::Parameter& one : from.parameters()) given[one.name()] = one.value();
-  for (const auto& [name, value] : given) made.parameters.push_back({name, value});
+  for (const auto& [name, value] : given) spec.parameters.push_back({name, value});
   Parameters parameters(given);
   const CustomPolicy policy = make_policy_with(from.policy(), parameters);
   if (std::holds_alternative<std::monostate>(policy)) {
@@ -85,7 +85,7 @@ void build_custom_policy(const scenario::Framework& from, const Building& buildi
             known_names(from.policy(), custom_policies(), "service, batch or trace"));
   }
   check_policy_parameters(from, parameters, building);
-  check_policy_load(from, policy, building, made);
+  check_policy_load(from, policy, building, spec);
 }
 
 }  // namespace meseta

@@ -6,9 +6,9 @@
 
 namespace meseta {
 
-// Sets `made.policy` and `made.parameters`. The load of `made` (its service, batch or trace) must
+// Sets `spec.policy` and `spec.parameters`. The load of `spec` (its service, batch or trace) must
 // already be set.
 void build_custom_policy(const scenario::Framework& from, const Building& building,
-                         FrameworkSpec& made);
+                         FrameworkSpec& spec);
 
 }  // namespace meseta

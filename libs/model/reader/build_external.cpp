@@ -71,25 +71,25 @@ std::vector<ExecutorSends> build_sends(const scenario::TaskRule& rule, const Bui
 }
 
 TaskRule build_task_rule(const scenario::TaskRule& from, const Building& building) {
-  TaskRule made{.name = checked_pattern(from, "name", from.name(), building),
+  TaskRule rule{.name = checked_pattern(from, "name", from.name(), building),
                 .label = checked_pattern(from, "label", from.label(), building),
                 .command = checked_pattern(from, "command", from.command(), building),
                 .failures_per_million = from.fail(),
                 .unhealthy_per_million = from.unhealthy(),
                 .sends = build_sends(from, building)};
-  if (from.has_start()) made.start = build_distribution(from.start(), building);
-  if (from.has_duration()) made.duration = build_distribution(from.duration(), building);
-  if (!from.has_unhealthy_after()) return made;
-  made.unhealthy_after = build_distribution(from.unhealthy_after(), building);
+  if (from.has_start()) rule.start = build_distribution(from.start(), building);
+  if (from.has_duration()) rule.duration = build_distribution(from.duration(), building);
+  if (!from.has_unhealthy_after()) return rule;
+  rule.unhealthy_after = build_distribution(from.unhealthy_after(), building);
   if (!building.places.given(from, "unhealthy")) {
     building.refuse(from, "unhealthy_after",
                     "no task turns unhealthy; expected unhealthy: a probability such as 100%");
   }
-  return made;
+  return rule;
 }
 
 // Returns true if the rule `earlier` is certain to match every task that the rule `later` matches.
-bool hides_rule(const TaskRule& earlier, const TaskRule& later) {
+bool shadows_rule(const TaskRule& earlier, const TaskRule& later) {
   const auto covers = [&](std::string TaskRule::*pattern) {
     return (earlier.*pattern).empty() || earlier.*pattern == later.*pattern;
   };
@@ -98,10 +98,10 @@ bool hides_rule(const TaskRule& earlier, const TaskRule& later) {
 
 // Returns the list of triggers that a fault of this `kind` can follow, for an error message. `kind`
 // is null for a cluster fault, which can follow any trigger.
-std::string triggers_in_words(const ExternalKind* kind) {
+std::string triggers_text(const ExternalKind* kind) {
   std::string words;
   for (const std::string_view name : trigger_names()) {
-    if (kind != nullptr && !kind->follows(*find_trigger(name))) continue;
+    if (kind != nullptr && !kind->allows_trigger(*find_trigger(name))) continue;
     words.append(words.empty() ? "" : ", ").append(name);
   }
   return words.find(',') == std::string::npos ? words : "one of " + words;
@@ -113,7 +113,7 @@ FaultTrigger build_trigger(const scenario::ExternalFault& from, const ExternalKi
     for (const std::string key : {"number", "delay"}) {
       if (!building.places.given(from, key)) continue;
       building.refuse(from, key,
-                      "'" + key + "' needs 'after'; expected after: " + triggers_in_words(kind));
+                      "'" + key + "' needs 'after'; expected after: " + triggers_text(kind));
     }
     return {.delay = nanoseconds(from.at())};
   }
@@ -121,26 +121,27 @@ FaultTrigger build_trigger(const scenario::ExternalFault& from, const ExternalKi
     building.refuse(from, "at", "the fault has 'at' and 'after'; expected only one of them");
   }
   const auto on = find_trigger(in_capitals(from.after()));
-  if (!on || (kind != nullptr && !kind->follows(*on))) {
+  if (!on || (kind != nullptr && !kind->allows_trigger(*on))) {
     building.refuse(from, "after",
-                    "after is " + quote_input(from.after()) + "; expected " +
-                        triggers_in_words(kind) + " for a fault of kind '" + from.kind() + "'" +
+                    "after is " + quote_input(from.after()) + "; expected " + triggers_text(kind) +
+                        " for a fault of kind '" + from.kind() + "'" +
                         (parse_duration(from.after()) ? ", or at: " + from.after() : ""));
     return {};
   }
   return {.on = *on, .number = from.number(), .delay = nanoseconds(from.delay())};
 }
 
-// Sets `made.cluster` for an external fault whose kind is a cluster fault. Such a fault has the
+// Sets `fault.cluster` for an external fault whose kind is a cluster fault. Such a fault has the
 // same rules as an item of the scenario's `faults`, so it is converted to such an item and checked
 // by build_fault().
 void build_cluster_part(const scenario::ExternalFault& from, const Scenario& within,
-                        const Building& building, ExternalFault& made) {
-  made.of_its_agent = from.agents() == kItsAgent && !within.cluster.empty();
-  const auto is_its = [](const AgentClass& agents) {
+                        const Building& building, ExternalFault& fault) {
+  fault.targets_framework_agent = from.agents() == kItsAgent && !within.cluster.empty();
+  const auto matches = [](const AgentClass& agents) {
     return agents.name == kItsAgent || find_agent(agents, std::string(kItsAgent));
   };
-  if (made.of_its_agent && std::any_of(within.cluster.begin(), within.cluster.end(), is_its)) {
+  if (fault.targets_framework_agent &&
+      std::any_of(within.cluster.begin(), within.cluster.end(), matches)) {
     building.refuse(from, "agents",
                     "'its' means the agent of the framework's latest task, but is also a name in "
                     "cluster; expected a different name in cluster");
@@ -148,7 +149,7 @@ void build_cluster_part(const scenario::ExternalFault& from, const Scenario& wit
   scenario::Fault plain;
   plain.set_kind(from.kind());
   plain.set_domain(from.domain());
-  plain.set_agents(made.of_its_agent ? within.cluster.front().name : from.agents());
+  plain.set_agents(fault.targets_framework_agent ? within.cluster.front().name : from.agents());
   plain.set_framework(from.framework());
   plain.set_master(from.master());
   plain.set_size(from.size());
@@ -158,9 +159,9 @@ void build_cluster_part(const scenario::ExternalFault& from, const Scenario& wit
   places.set(plain, "for", building.places.of(from, "for"));
   for (const char* key : kKeysOfClusterFaults)
     places.set(plain, key, building.places.of(from, key));
-  made.cluster = build_fault(plain, within, {places, building.findings});
-  made.cluster.heal.reset();
-  if (made.of_its_agent) made.cluster.agents.clear();
+  fault.cluster = build_fault(plain, within, {places, building.findings});
+  fault.cluster.heal.reset();
+  if (fault.targets_framework_agent) fault.cluster.agents.clear();
 }
 
 std::vector<std::string> names_of_all_kinds() {
@@ -174,10 +175,10 @@ std::vector<std::string> names_of_all_kinds() {
 
 ExternalFault build_external_fault(const scenario::ExternalFault& from, const Scenario& within,
                                    const Building& building) {
-  ExternalFault made;
+  ExternalFault fault;
   const ExternalKind* const kind = find_external_kind(from.kind());
   if (kind != nullptr) {
-    made.kind = kind->kind;
+    fault.kind = kind->kind;
     for (const char* key : kKeysOfClusterFaults) {
       if (!building.places.given(from, key)) continue;
       building.refuse(from, key,
@@ -185,45 +186,45 @@ ExternalFault build_external_fault(const scenario::ExternalFault& from, const Sc
                           "' has no target and no size; expected no '" + key + "'");
     }
   } else if (find_fault_kind(from.kind()) != nullptr) {
-    build_cluster_part(from, within, building, made);
+    build_cluster_part(from, within, building, fault);
   } else {
     building.refuse(from, "kind",
                     "there is no fault of kind " + quote_input(from.kind()) +
                         known_names(from.kind(), names_of_all_kinds(), "a kind"));
   }
-  made.trigger = build_trigger(from, kind, building);
-  if (from.has_for_()) made.heal = nanoseconds(from.for_());
-  return made;
+  fault.trigger = build_trigger(from, kind, building);
+  if (from.has_for_()) fault.heal = nanoseconds(from.for_());
+  return fault;
 }
 
 ExternalSpec build_external(const scenario::External& from, const Scenario& within,
                             const Building& building) {
-  ExternalSpec made{.real_addresses = from.real_addresses(),
+  ExternalSpec spec{.real_addresses = from.real_addresses(),
                     .real_executors = from.real_executors(),
-                    .wants = from.wants()};
+                    .wanted_tasks = from.wants()};
   for (const scenario::TaskRule& one : from.tasks()) {
     const TaskRule rule = build_task_rule(one, building);
-    if (std::any_of(made.tasks.begin(), made.tasks.end(),
-                    [&](const TaskRule& earlier) { return hides_rule(earlier, rule); })) {
+    if (std::any_of(spec.tasks.begin(), spec.tasks.end(),
+                    [&](const TaskRule& earlier) { return shadows_rule(earlier, rule); })) {
       building.findings.warn(building.places.of(one),
                              "an earlier rule already matches every task that this rule matches; "
                              "expected the more specific rule first");
     }
-    if (made.real_executors && !rule.sends.empty()) {
+    if (spec.real_executors && !rule.sends.empty()) {
       building.refuse(one, "sends",
                       "with real_executors, the executors decide what they send; expected only "
                       "one of the two keys");
     }
-    made.tasks.push_back(rule);
+    spec.tasks.push_back(rule);
   }
   for (const scenario::ExternalFault& one : from.faults()) {
-    made.faults.push_back(build_external_fault(one, within, building));
+    spec.faults.push_back(build_external_fault(one, within, building));
     if (one.has_at() || !one.after().empty()) continue;
     building.refuse(one, {},
                     "the fault has no time; expected at: a duration such as 1m, or after: " +
-                        triggers_in_words(find_external_kind(one.kind())));
+                        triggers_text(find_external_kind(one.kind())));
   }
-  return made;
+  return spec;
 }
 
 }  // namespace meseta

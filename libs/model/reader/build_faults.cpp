@@ -25,8 +25,8 @@ std::vector<std::string> domains_of(const std::vector<AgentClass>& cluster) {
 // Returns the names that an error message can suggest for the name `unknown`: the name of each
 // class, and the name of each agent that has the same number as `unknown`. For example, `rak-0001`
 // yields `rack` and `rack-0001`.
-std::vector<std::string> names_like(const std::string& unknown,
-                                    const std::vector<AgentClass>& cluster) {
+std::vector<std::string> suggested_names(const std::string& unknown,
+                                         const std::vector<AgentClass>& cluster) {
   const std::size_t dash = unknown.rfind('-');
   std::vector<std::string> names;
   for (const AgentClass& agents : cluster) {
@@ -92,7 +92,7 @@ void check_target(const scenario::Fault& from, const FaultSpec& fault, const Sce
   } else if (!fault.agents.empty() && !has_agents(within.cluster, fault.agents)) {
     building.refuse(from, "agents",
                     "there are no agents " + quote_input(fault.agents) +
-                        known_names(fault.agents, names_like(fault.agents, within.cluster),
+                        known_names(fault.agents, suggested_names(fault.agents, within.cluster),
                                     "a class in cluster"));
   } else if (!fault.framework.empty() && !has_framework(within.frameworks, fault.framework)) {
     building.refuse(from, "framework",
@@ -140,7 +140,7 @@ void check_victims(const scenario::Fault& from, const FaultKind& kind, const Bui
   check(FaultKind::Masters, from.master(), "master");
 }
 
-std::string size_in_words(const FaultKind& kind) {
+std::string size_description(const FaultKind& kind) {
   constexpr const char* kForms[] = {"no size", "a probability", "a duration", "an integer"};
   std::string form = kForms[static_cast<std::size_t>(kind.unit)];
   if (kind.unit == FaultKind::Unit::None) return form;
@@ -149,27 +149,27 @@ std::string size_in_words(const FaultKind& kind) {
 }
 
 void read_size(const scenario::Fault& from, const FaultKind& kind, const Building& building,
-               FaultSpec& made) {
+               FaultSpec& fault) {
   if (kind.unit == FaultKind::Unit::None && from.size().empty()) return;
   const auto size = parse_fault_size(kind, from.size());
   if (size) {
-    made.size = *size;
+    fault.size = *size;
   } else if (from.size().empty()) {
     building.refuse(from, {},
-                    of_kind(kind) + " needs a size; expected size: " + size_in_words(kind));
+                    of_kind(kind) + " needs a size; expected size: " + size_description(kind));
   } else {
     building.refuse(from, "size",
-                    "size is " + quote_input(from.size()) + "; expected " + size_in_words(kind) +
+                    "size is " + quote_input(from.size()) + "; expected " + size_description(kind) +
                         " for " + of_kind(kind));
   }
 }
 
 void read_end(const scenario::Fault& from, const FaultKind& kind, const Building& building,
-              FaultSpec& made) {
-  if (from.has_for_()) made.heal = nanoseconds(from.for_());
-  if (kind.heals == FaultKind::Heals::AtOnce && made.heal) {
+              FaultSpec& fault) {
+  if (from.has_for_()) fault.heal = nanoseconds(from.for_());
+  if (kind.heals == FaultKind::Heals::AtOnce && fault.heal) {
     building.refuse(from, "for", of_kind(kind) + " ends at once; expected no 'for'");
-  } else if (kind.heals == FaultKind::Heals::Certainly && !made.heal) {
+  } else if (kind.heals == FaultKind::Heals::Certainly && !fault.heal) {
     building.refuse(from, {}, of_kind(kind) + " must end; expected for: a duration such as 30s");
   }
 }
@@ -178,30 +178,30 @@ void read_end(const scenario::Fault& from, const FaultKind& kind, const Building
 
 FaultSpec build_fault(const scenario::Fault& from, const Scenario& within,
                       const Building& building) {
-  FaultSpec made{.at = nanoseconds(from.at()),
-                 .domain = from.domain(),
-                 .agents = from.agents(),
-                 .framework = from.framework(),
-                 .master = from.master()};
+  FaultSpec fault{.at = nanoseconds(from.at()),
+                  .domain = from.domain(),
+                  .agents = from.agents(),
+                  .framework = from.framework(),
+                  .master = from.master()};
   const FaultKind* const kind = find_fault_kind(from.kind());
   if (find_external_kind(from.kind()) != nullptr) {
     building.refuse(from, "kind",
                     "a fault of kind '" + from.kind() +
                         "' is for external frameworks; expected it in external.faults");
-    return made;
+    return fault;
   }
   if (kind == nullptr) {
     building.refuse(from, "kind",
                     "there is no fault of kind " + quote_input(from.kind()) +
                         known_names(from.kind(), names_of_kinds(), "a kind"));
-    return made;
+    return fault;
   }
-  made.kind = kind->kind;
-  check_target(from, made, within, building);
+  fault.kind = kind->kind;
+  check_target(from, fault, within, building);
   check_victims(from, *kind, building);
-  read_end(from, *kind, building, made);
-  read_size(from, *kind, building, made);
-  return made;
+  read_end(from, *kind, building, fault);
+  read_size(from, *kind, building, fault);
+  return fault;
 }
 
 std::vector<FaultSpec> build_faults(const scenario::Scenario& from, const Scenario& within,

@@ -23,16 +23,16 @@ TaskShape build_task(const scenario::Task& from, const Building& building) {
       building.refuse(from, field, std::string(field) + " is given without cards; expected both");
     }
   }
-  TaskShape made{.resources = from.resources(),
-                 .cards = from.cards(),
-                 .card_milli = from.cards() == 0 ? 0 : from.card_milli(),
-                 .gpu_models = {from.models().begin(), from.models().end()},
-                 .rules = from.rules()};
-  if (from.has_priority()) made.priority = static_cast<Priority>(from.priority());
-  std::sort(made.gpu_models.begin(), made.gpu_models.end());
-  made.gpu_models.erase(std::unique(made.gpu_models.begin(), made.gpu_models.end()),
-                        made.gpu_models.end());
-  return made;
+  TaskShape shape{.resources = from.resources(),
+                  .cards = from.cards(),
+                  .card_milli = from.cards() == 0 ? 0 : from.card_milli(),
+                  .gpu_models = {from.models().begin(), from.models().end()},
+                  .rules = from.rules()};
+  if (from.has_priority()) shape.priority = static_cast<Priority>(from.priority());
+  std::sort(shape.gpu_models.begin(), shape.gpu_models.end());
+  shape.gpu_models.erase(std::unique(shape.gpu_models.begin(), shape.gpu_models.end()),
+                         shape.gpu_models.end());
+  return shape;
 }
 
 namespace {
@@ -81,16 +81,16 @@ bool always_zero(const Distribution& d) {
 }
 
 ServiceLoad build_service(const scenario::Service& from, const Building& building) {
-  ServiceLoad made{.instances = from.instances(),
+  ServiceLoad load{.instances = from.instances(),
                    .task = build_task(from.task(), building),
                    .start = nanoseconds(from.start()),
                    .lifetime = {},
                    .restart_delay = nanoseconds(from.restart_delay()),
                    .fail_per_million = from.fail()};
   if (from.has_lifetime()) {
-    made.lifetime = build_distribution(from.lifetime(), building);
+    load.lifetime = build_distribution(from.lifetime(), building);
     // With a lifetime of zero, tasks could end and be replaced forever without time advancing.
-    if (always_zero(*made.lifetime)) {
+    if (always_zero(*load.lifetime)) {
       building.refuse(from, "lifetime", "lifetime is always 0s; expected a longer one");
     }
   } else if (from.fail() > 0) {
@@ -98,7 +98,7 @@ ServiceLoad build_service(const scenario::Service& from, const Building& buildin
                     "fail is given without lifetime; expected both, as tasks fail at the end of "
                     "their lifetime");
   }
-  return made;
+  return load;
 }
 
 BatchLoad build_batch(const scenario::Batch& from, const Building& building) {
@@ -137,7 +137,7 @@ void warn_of_recorded_agents(const scenario::Framework& from, const TraceLoad& l
 }
 
 void build_load(const scenario::Framework& from, const std::vector<LoadedTrace>& traces,
-                const Building& building, FrameworkSpec& made) {
+                const Building& building, FrameworkSpec& spec) {
   const bool staged = !from.stages().empty();
   if (!staged && building.places.given(from, "stages_start")) {
     building.refuse(from, "stages_start", "stages_start is given without stages; expected both");
@@ -149,98 +149,99 @@ void build_load(const scenario::Framework& from, const std::vector<LoadedTrace>&
                     "framework " + quote_input(from.name()) + " has " + std::to_string(loads) +
                         " workloads; expected only one of service, batch, trace, stages");
   } else if (from.has_service()) {
-    made.service = build_service(from.service(), building);
+    spec.service = build_service(from.service(), building);
   } else if (from.has_batch()) {
-    made.batch = build_batch(from.batch(), building);
+    spec.batch = build_batch(from.batch(), building);
   } else if ((from.has_trace() || staged) && from.count() != 1) {
     building.refuse(from, "count",
                     "count is '" + std::to_string(from.count()) +
                         "'; expected 1 for a framework with " + (staged ? "stages" : "a trace"));
   } else if (staged) {
-    made.trace = build_stages_load(from, traces, building);
-    made.trace->start = build_start(from.stages_start(), false);
+    spec.trace = build_stages_load(from, traces, building);
+    spec.trace->start = build_start(from.stages_start(), false);
   } else if (from.has_trace()) {
-    made.trace = build_trace_load(from.trace(), traces, building);
+    spec.trace = build_trace_load(from.trace(), traces, building);
     if (building.findings.any()) return;
-    made.trace->start = build_start(from.trace().start(), traces[made.trace->trace].parallel);
-    warn_of_recorded_agents(from, *made.trace, traces[made.trace->trace].spec, building);
+    spec.trace->start = build_start(from.trace().start(), traces[spec.trace->trace].parallel);
+    warn_of_recorded_agents(from, *spec.trace, traces[spec.trace->trace].spec, building);
   } else if (from.policy().empty()) {
     building.refuse(
         from, {},
         "framework " + quote_input(from.name()) +
             " has nothing to run; expected one of service, batch, trace, stages, policy");
   }
-  if (!building.findings.any()) build_custom_policy(from, building, made);
+  if (!building.findings.any()) build_custom_policy(from, building, spec);
 }
 
 // Refuses a framework whose tasks never all end. Call this only for a scenario without `duration`,
 // whose run ends when its last task ends.
-void check_ends(const FrameworkSpec& made, const scenario::Framework& from,
-                const std::vector<LoadedTrace>& traces, const Building& building) {
+void check_terminates(const FrameworkSpec& spec, const scenario::Framework& from,
+                      const std::vector<LoadedTrace>& traces, const Building& building) {
   const char* why = nullptr;
   const char* field = nullptr;
-  if (made.service && made.service->instances > 0) {
+  if (spec.service && spec.service->instances > 0) {
     field = "service", why = "is a service";
-  } else if (made.batch && made.batch->hang_per_million > 0) {
+  } else if (spec.batch && spec.batch->hang_per_million > 0) {
     field = "batch", why = "has tasks that hang";
-  } else if (made.trace && traces[made.trace->trace].endless) {
-    field = "trace", why = traces[made.trace->trace].source->end() == scenario::Trace::NEVER
+  } else if (spec.trace && traces[spec.trace->trace].endless) {
+    field = "trace", why = traces[spec.trace->trace].source->end() == scenario::Trace::NEVER
                                ? "has a trace with end: never"
                                : "has a trace with tasks without a duration";
-  } else if (!made.service && !made.batch && !made.trace) {
+  } else if (!spec.service && !spec.batch && !spec.trace) {
     field = "policy", why = "has a custom policy";
   }
   if (why == nullptr) return;
   building.refuse(from, field,
-                  "framework " + quote_input(made.name) + " " + why +
+                  "framework " + quote_input(spec.name) + " " + why +
                       ", so the run never ends; expected a duration in the scenario");
 }
 
 FrameworkSpec build_framework(const scenario::Scenario& all, const scenario::Framework& from,
                               const std::vector<LoadedTrace>& traces, const Building& building) {
-  FrameworkSpec made;
-  made.name = from.name();
-  made.count = from.count();
-  made.role = from.role();
-  made.user = from.user();
-  made.principal = from.principal();
-  made.failover_timeout = nanoseconds(from.failover_timeout());
-  made.checkpoint = from.checkpoint();
-  if (from.has_priority()) made.priority = static_cast<Priority>(from.priority());
-  made.grace = nanoseconds(from.grace());
-  made.away_max = from.away_max();
-  made.rules = from.rules();
-  build_terms(from, building, made);
-  made.refuse_seconds = nanoseconds(from.refuse_seconds());
-  if (from.has_polls_every()) made.polls_every = nanoseconds(from.polls_every());
-  made.reconciliation_interval = nanoseconds(from.reconciliation_interval());
-  if (Duration{} < made.reconciliation_interval && made.reconciliation_interval < minutes(5)) {
+  FrameworkSpec spec;
+  spec.name = from.name();
+  spec.count = from.count();
+  spec.role = from.role();
+  spec.user = from.user();
+  spec.principal = from.principal();
+  spec.failover_timeout = nanoseconds(from.failover_timeout());
+  spec.checkpoint = from.checkpoint();
+  if (from.has_priority()) spec.priority = static_cast<Priority>(from.priority());
+  spec.grace = nanoseconds(from.grace());
+  spec.away_max = from.away_max();
+  spec.rules = from.rules();
+  build_terms(from, building, spec);
+  spec.refuse_seconds = nanoseconds(from.refuse_seconds());
+  if (from.has_polls_every()) spec.polls_every = nanoseconds(from.polls_every());
+  spec.reconciliation_interval = nanoseconds(from.reconciliation_interval());
+  if (Duration{} < spec.reconciliation_interval && spec.reconciliation_interval < minutes(5)) {
     building.refuse(from, "reconciliation_interval",
                     "reconciliation_interval is '" +
                         print_duration(from.reconciliation_interval()) +
                         "'; expected 0s, or at least 5m");
   }
-  made.suppress_when_idle = from.suppress_when_idle();
-  made.on_demand = from.offers() == scenario::Framework::ON_DEMAND;
-  if (made.on_demand && !from.policy().empty()) {
+  spec.suppress_when_idle = from.suppress_when_idle();
+  spec.on_demand = from.offers() == scenario::Framework::ON_DEMAND;
+  if (spec.on_demand && !from.policy().empty()) {
     building.refuse(
         from, "offers",
         "offers is 'on_demand', but a custom policy asks for offers itself; expected 'all'");
   }
-  made.tasks_per_accept_max = from.tasks_per_accept_max();
-  made.placement = from.placement() == scenario::Framework::BEST_FIT
+  spec.tasks_per_accept_max = from.tasks_per_accept_max();
+  spec.placement = from.placement() == scenario::Framework::BEST_FIT
                        ? FrameworkSpec::Placement::BestFit
                        : FrameworkSpec::Placement::FirstFit;
   const auto& roles = all.policy().roles();
-  if (!roles.empty() && made.role != "*" &&
-      std::find(roles.begin(), roles.end(), made.role) == roles.end()) {
+  if (!roles.empty() && spec.role != "*" &&
+      std::find(roles.begin(), roles.end(), spec.role) == roles.end()) {
     building.refuse(from, "role",
-                    "role " + quote_input(made.role) + " is not in policy.roles" +
-                        known_names(made.role, {roles.begin(), roles.end()}, "any"));
+                    "role " + quote_input(spec.role) + " is not in policy.roles" +
+                        known_names(spec.role, {roles.begin(), roles.end()}, "any"));
   }
-  build_load(from, traces, building, made);
-  if (!all.has_duration() && !building.findings.any()) check_ends(made, from, traces, building);
-  return made;
+  build_load(from, traces, building, spec);
+  if (!all.has_duration() && !building.findings.any())
+    check_terminates(spec, from, traces, building);
+  return spec;
 }
 
 std::uint64_t tasks_of(const FrameworkSpec& framework) {
@@ -258,24 +259,24 @@ std::vector<FrameworkSpec> build_frameworks(const scenario::Scenario& from,
   std::set<std::string> names;
   std::uint64_t tasks = 0;
   for (const auto& one : from.frameworks()) {
-    FrameworkSpec made = build_framework(from, one, traces, building);
-    tasks += tasks_of(made);
+    FrameworkSpec spec = build_framework(from, one, traces, building);
+    tasks += tasks_of(spec);
     for (const scenario::Stage& stage : one.stages()) tasks += stage.tasks();
-    if (names.size() + made.count > kFrameworksMax) {
+    if (names.size() + spec.count > kFrameworksMax) {
       building.refuse(one, "count",
                       "the scenario has too many frameworks; expected at most 100000");
     }
     if (tasks > kTasksMax) {
       building.refuse(one, {}, "the scenario has too many tasks; expected at most 100000000");
     }
-    for (std::uint32_t i = 0; i < made.count && !building.findings.any(); ++i) {
-      if (names.insert(framework_name(made, i)).second) continue;
+    for (std::uint32_t i = 0; i < spec.count && !building.findings.any(); ++i) {
+      if (names.insert(framework_name(spec, i)).second) continue;
       building.refuse(one, "name",
-                      "two frameworks have the name " + quote_input(framework_name(made, i)) +
+                      "two frameworks have the name " + quote_input(framework_name(spec, i)) +
                           "; expected unique names");
     }
     if (building.findings.any()) break;
-    frameworks.push_back(std::move(made));
+    frameworks.push_back(std::move(spec));
   }
   return frameworks;
 }

@@ -25,10 +25,11 @@ int kinds_given(const scenario::Distribution& from) {
          int{from.has_exponential()} + int{from.has_lognormal()} + int{from.empirical_size() > 0};
 }
 
-void build_table(const scenario::Distribution& from, Distribution& made, const Building& building) {
+void build_table(const scenario::Distribution& from, Distribution& distribution,
+                 const Building& building) {
   std::uint64_t sum = 0;
   for (const auto& row : from.empirical()) {
-    made.values.push_back({.value = nanoseconds(row.value()), .weight = row.weight()});
+    distribution.values.push_back({.value = nanoseconds(row.value()), .weight = row.weight()});
     sum += row.weight();
   }
   if (sum > UINT32_MAX) {
@@ -54,8 +55,8 @@ std::string with_expected(const std::string& error, const std::string& expected)
   return error.find("; expected ") == std::string::npos ? error + "; expected " + expected : error;
 }
 
-void build_max_offer(const scenario::Policy& from, PolicySpec& made, const Building& building) {
-  made.max_offer = from.max_offer();
+void build_max_offer(const scenario::Policy& from, PolicySpec& spec, const Building& building) {
+  spec.max_offer = from.max_offer();
   const Result<Limits> most = parse_max_offer(from.max_offer());
   if (!most) {
     return building.refuse(
@@ -80,7 +81,7 @@ void build_max_offer(const scenario::Policy& from, PolicySpec& made, const Build
 std::vector<Quantities::Amount> build_quota_amounts(const google::protobuf::Message& from,
                                                     std::string_view field, std::string_view text,
                                                     const Building& building) {
-  std::vector<Quantities::Amount> made;
+  std::vector<Quantities::Amount> amounts;
   for (std::string_view left = text; !left.empty();) {
     const std::string_view part = left.substr(0, left.find(';'));
     left.remove_prefix(std::min(left.size(), part.size() + 1));
@@ -89,23 +90,23 @@ std::vector<Quantities::Amount> build_quota_amounts(const google::protobuf::Mess
       building.refuse(from, field,
                       std::string(field) + " is " + quote_input(std::string(text)) +
                           "; expected resources such as cpus:10;mem:65536");
-      return made;
+      return amounts;
     }
     const ResourceName name(part.substr(0, part.find(':')));
-    made.push_back({name, amount->get(name)});
+    amounts.push_back({name, amount->get(name)});
   }
-  return made;
+  return amounts;
 }
 
-void build_quotas(const scenario::Policy& from, PolicySpec& made, const Building& building) {
+void build_quotas(const scenario::Policy& from, PolicySpec& spec, const Building& building) {
   for (const scenario::Policy::Quota& quota : from.quotas()) {
     check_role(from, quota, quota.role(), building);
-    made.quotas.push_back(
+    spec.quotas.push_back(
         {.role = Text(quota.role()),
          .guarantees = build_quota_amounts(quota, "guarantees", quota.guarantees(), building),
          .limits = build_quota_amounts(quota, "limits", quota.limits(), building),
          .lend = quota.lend()});
-    QuotaConfig& config = made.quotas.back();
+    QuotaConfig& config = spec.quotas.back();
     if (quota.has_priority()) config.priority = static_cast<Priority>(quota.priority());
     if (quota.has_priority_max()) config.priority_max = static_cast<Priority>(quota.priority_max());
     if (quota.lend() && !from.preemption()) {
@@ -114,31 +115,32 @@ void build_quotas(const scenario::Policy& from, PolicySpec& made, const Building
           "a loan can be taken back only by preemption; expected preemption: true in the policy");
     }
   }
-  if (const auto valid = check(Quotas(), made.quotas, {}); !valid) {
+  if (const auto valid = check(Quotas(), spec.quotas, {}); !valid) {
     building.refuse(from, "quotas", with_expected(valid.error().message, "consistent quotas"));
   }
 }
 
-void build_teams(const scenario::Policy& from, PolicySpec& made, const Building& building) {
+void build_teams(const scenario::Policy& from, PolicySpec& spec, const Building& building) {
   for (const scenario::Policy::Team& team : from.teams()) {
-    made.teams.push_back({.name = Text(team.principal()),
+    spec.teams.push_back({.name = Text(team.principal()),
                           .principals = {Text(team.principal())},
                           .limits = build_quota_amounts(team, "limits", team.limits(), building)});
   }
-  if (const auto valid = validate_teams(made.teams); !valid)
+  if (const auto valid = validate_teams(spec.teams); !valid)
     building.refuse(from, "teams", with_expected(valid.error().message, "valid limits"));
 }
 
-// Parses `text`, which has the format of a Mesos flag, into `made`. The parser's errors mention
+// Parses `text`, which has the format of a Mesos flag, into `spec`. The parser's errors mention
 // columns of the JSON text, which may not match the scenario file, so the column is removed from
 // the message.
 template <class Form>
-void build_form(const scenario::Policy& from, const char* field, const std::string& text,
-                Result<Form> (*parse)(std::string_view), Form& made, const Building& building) {
+void parse_flag_field(const scenario::Policy& from, const char* field, const std::string& text,
+                      Result<Form> (*parse)(std::string_view), Form& target,
+                      const Building& building) {
   if (text.empty()) return;
   Result<Form> read = parse(text);
   if (read) {
-    made = std::move(*read);
+    target = std::move(*read);
     return;
   }
   const std::string why = split_column(read.error().message).second;
@@ -154,8 +156,8 @@ Result<Acls> parse_acls(std::string_view text) {
   return acls;
 }
 
-void build_acls(const scenario::Policy& from, PolicySpec& made, const Building& building) {
-  build_form(from, "acls", from.acls(), parse_acls, made.acls, building);
+void build_acls(const scenario::Policy& from, PolicySpec& spec, const Building& building) {
+  parse_flag_field(from, "acls", from.acls(), parse_acls, spec.acls, building);
   for (const std::string& old : old_acl_fields(from.acls())) {
     building.findings.warn(building.places.of(from, "acls"), split_column(old).second);
   }
@@ -164,19 +166,19 @@ void build_acls(const scenario::Policy& from, PolicySpec& made, const Building& 
 }  // namespace
 
 Distribution build_distribution(const scenario::Distribution& from, const Building& building) {
-  Distribution made;
+  Distribution distribution;
   if (const int given = kinds_given(from); given != 1) {
     building.refuse(
         from, {},
         (given == 0 ? "the distribution is empty; expected one"
                     : "there are " + std::to_string(given) + " distributions; expected only one") +
             " of fixed, min with max, exponential, lognormal, empirical");
-    return made;
+    return distribution;
   }
   if (from.has_min() != from.has_max()) {
     const std::string given = from.has_min() ? "min" : "max";
     building.refuse(from, given, given + " is given alone; expected both min and max");
-    return made;
+    return distribution;
   }
   if (from.has_fixed()) return Distribution::fixed(nanoseconds(from.fixed()));
   if (from.has_min()) {
@@ -188,68 +190,68 @@ Distribution build_distribution(const scenario::Distribution& from, const Buildi
     return Distribution::uniform(nanoseconds(from.min()), nanoseconds(from.max()));
   }
   if (from.has_exponential()) {
-    made.kind = Distribution::Kind::Exponential;
-    made.base = nanoseconds(from.exponential().base());
-    made.center = nanoseconds(from.exponential().mean());
+    distribution.kind = Distribution::Kind::Exponential;
+    distribution.base = nanoseconds(from.exponential().base());
+    distribution.center = nanoseconds(from.exponential().mean());
   } else if (from.has_lognormal()) {
-    made.kind = Distribution::Kind::Lognormal;
-    made.base = nanoseconds(from.lognormal().base());
-    made.center = nanoseconds(from.lognormal().median());
-    made.sigma_milli = from.lognormal().sigma();
+    distribution.kind = Distribution::Kind::Lognormal;
+    distribution.base = nanoseconds(from.lognormal().base());
+    distribution.center = nanoseconds(from.lognormal().median());
+    distribution.sigma_milli = from.lognormal().sigma();
   } else {
-    made.kind = Distribution::Kind::Empirical;
-    build_table(from, made, building);
+    distribution.kind = Distribution::Kind::Empirical;
+    build_table(from, distribution, building);
   }
-  return made;
+  return distribution;
 }
 
 NetworkSpec build_network(const scenario::Network& from, const Building& building) {
-  NetworkSpec made;
-  if (from.has_latency()) made.latency = build_distribution(from.latency(), building);
-  made.session_breaks_per_hour_milli = from.session_breaks_per_hour();
-  made.break_detected_within = nanoseconds(from.break_detected_within());
-  made.clock_offset_max = nanoseconds(from.clocks().offset_max());
-  made.clock_drift_ppm_max = from.clocks().drift_ppm_max();
-  return made;
+  NetworkSpec spec;
+  if (from.has_latency()) spec.latency = build_distribution(from.latency(), building);
+  spec.session_breaks_per_hour_milli = from.session_breaks_per_hour();
+  spec.break_detected_within = nanoseconds(from.break_detected_within());
+  spec.clock_offset_max = nanoseconds(from.clocks().offset_max());
+  spec.clock_drift_ppm_max = from.clocks().drift_ppm_max();
+  return spec;
 }
 
 PolicySpec build_policy(const scenario::Policy& from, const Building& building) {
-  PolicySpec made;
-  made.masters = from.masters();
-  made.allocation_interval = nanoseconds(from.allocation_interval());
-  made.allocation_batch.reset();
-  if (from.offers_on_release()) made.allocation_batch = nanoseconds(from.allocation_batch());
-  if (from.has_offer_timeout()) made.offer_timeout = nanoseconds(from.offer_timeout());
-  made.min_allocatable_resources = from.min_allocatable_resources();
-  made.agent_ping_timeout = nanoseconds(from.agent_ping_timeout());
-  made.max_agent_ping_timeouts = from.max_agent_ping_timeouts();
-  made.agent_reregister_timeout = nanoseconds(from.agent_reregister_timeout());
-  made.recovery_agent_removals_per_million = from.recovery_agent_removal_limit();
+  PolicySpec spec;
+  spec.masters = from.masters();
+  spec.allocation_interval = nanoseconds(from.allocation_interval());
+  spec.allocation_batch.reset();
+  if (from.offers_on_release()) spec.allocation_batch = nanoseconds(from.allocation_batch());
+  if (from.has_offer_timeout()) spec.offer_timeout = nanoseconds(from.offer_timeout());
+  spec.min_allocatable_resources = from.min_allocatable_resources();
+  spec.agent_ping_timeout = nanoseconds(from.agent_ping_timeout());
+  spec.max_agent_ping_timeouts = from.max_agent_ping_timeouts();
+  spec.agent_reregister_timeout = nanoseconds(from.agent_reregister_timeout());
+  spec.recovery_agent_removals_per_million = from.recovery_agent_removal_limit();
   if (from.has_agent_removal_interval()) {
-    made.agent_removal_interval = nanoseconds(from.agent_removal_interval());
+    spec.agent_removal_interval = nanoseconds(from.agent_removal_interval());
   }
-  made.preemption = {.enabled = from.preemption(),
+  spec.preemption = {.enabled = from.preemption(),
                      .grace_max = nanoseconds(from.preemption_grace_max()),
                      .hold = nanoseconds(from.preemption_hold()),
                      .recovery = nanoseconds(from.preemption_recovery()),
                      .agents_max = from.preemption_agents_max()};
-  made.roles.assign(from.roles().begin(), from.roles().end());
-  made.fair_sharing_excluded_resource_names.assign(
+  spec.roles.assign(from.roles().begin(), from.roles().end());
+  spec.fair_sharing_excluded_resource_names.assign(
       from.fair_sharing_excluded_resource_names().begin(),
       from.fair_sharing_excluded_resource_names().end());
-  made.filter_gpu_resources = from.filter_gpu_resources();
-  made.domain = from.domain();
+  spec.filter_gpu_resources = from.filter_gpu_resources();
+  spec.domain = from.domain();
   if (building.places.given(from, "whitelist")) {
-    made.whitelist.emplace(from.whitelist().begin(), from.whitelist().end());
+    spec.whitelist.emplace(from.whitelist().begin(), from.whitelist().end());
   }
-  build_max_offer(from, made, building);
-  build_quotas(from, made, building);
-  build_teams(from, made, building);
-  build_form(from, "rate_limits", from.rate_limits(), parse_rate_limits_json, made.rate_limits,
-             building);
-  build_acls(from, made, building);
+  build_max_offer(from, spec, building);
+  build_quotas(from, spec, building);
+  build_teams(from, spec, building);
+  parse_flag_field(from, "rate_limits", from.rate_limits(), parse_rate_limits_json,
+                   spec.rate_limits, building);
+  build_acls(from, spec, building);
   for (const auto& weight : from.weights()) {
-    made.weights.push_back({.role = Text(weight.role()), .weight_milli = weight.weight()});
+    spec.weights.push_back({.role = Text(weight.role()), .weight_milli = weight.weight()});
     check_role(from, weight, weight.role(), building);
     const auto twice = std::count_if(from.weights().begin(), from.weights().end(),
                                      [&](const auto& w) { return w.role() == weight.role(); });
@@ -259,9 +261,9 @@ PolicySpec build_policy(const scenario::Policy& from, const Building& building) 
                           " weights; expected one");
     }
   }
-  std::sort(made.weights.begin(), made.weights.end(),
+  std::sort(spec.weights.begin(), spec.weights.end(),
             [](const RoleWeight& a, const RoleWeight& b) { return a.role < b.role; });
-  return made;
+  return spec;
 }
 
 }  // namespace meseta

@@ -45,10 +45,10 @@ std::vector<placement::Label> build_labels(const RepeatedPtrField<scenario::Labe
 
 std::vector<placement::Selector> build_any_of(const RepeatedPtrField<scenario::Alternative>& from,
                                               const Building& building) {
-  std::vector<placement::Selector> made;
+  std::vector<placement::Selector> selectors;
   for (const auto& one : from)
-    made.push_back(parse_items(one, "all", one.all(), condition_of, building));
-  return made;
+    selectors.push_back(parse_items(one, "all", one.all(), condition_of, building));
+  return selectors;
 }
 
 template <class Message>
@@ -72,14 +72,15 @@ placement::SpreadRule build_spread_rule(const scenario::SpreadRule& from,
 
 placement::Preferences build_preferences(const scenario::Preferences& from,
                                          const Building& building) {
-  placement::Preferences made{.default_spread = from.default_spread(), .assumed = from.assumed()};
+  placement::Preferences preferences{.default_spread = from.default_spread(),
+                                     .assumed = from.assumed()};
   for (const auto& one : from.agents())
-    made.agents.push_back(
+    preferences.agents.push_back(
         {parse_items(one, "all", one.all(), condition_of, building), one.weight()});
   for (const auto& one : from.neighbours()) {
     placement::Neighbours near = build_neighbours(one, building);
     const std::int64_t weight = one.weight();
-    made.neighbours.push_back(
+    preferences.neighbours.push_back(
         {std::move(near.tasks), std::move(near.per), one.apart() ? -weight : weight});
   }
   for (const auto& one : from.spread()) {
@@ -88,13 +89,13 @@ placement::Preferences build_preferences(const scenario::Preferences& from,
           one, one.has_tasks_max() ? "tasks_max" : "places_min",
           "a preference cannot set a limit; expected this rule in spread, outside prefers");
     }
-    made.spread.push_back(build_spread_rule(one, building));
+    preferences.spread.push_back(build_spread_rule(one, building));
   }
-  return made;
+  return preferences;
 }
 
 placement::Rules build_rule_set(const scenario::Rules& from, const Building& building) {
-  placement::Rules made{
+  placement::Rules rule_set{
       .name = from.name(),
       .labels = build_labels(from.labels()),
       .constraints = parse_items(from, "constraints", from.constraints(), condition_of, building),
@@ -110,22 +111,23 @@ placement::Rules build_rule_set(const scenario::Rules& from, const Building& bui
       .why_not_replaced = from.why_not_replaced(),
       .replacement = from.replacement(),
       .keeps_agent = from.keeps_agent()};
-  const Resources needs = parse_resources(made.replacement).value_or(Resources());
+  const Resources needs = parse_resources(rule_set.replacement).value_or(Resources());
   if (!needs.simple() || needs.gpus() > Quantity{} || !needs.ports().empty()) {
-    building.refuse(
-        from, "replacement",
-        "replacement is " + quote_input(made.replacement) + "; expected only cpus, mem and disk");
+    building.refuse(from, "replacement",
+                    "replacement is " + quote_input(rule_set.replacement) +
+                        "; expected only cpus, mem and disk");
   }
   for (const auto& one : from.volumes())
-    made.volumes.push_back({build_any_of(one.any_of(), building)});
-  for (const auto& one : from.affinity()) made.affinity.push_back(build_neighbours(one, building));
+    rule_set.volumes.push_back({build_any_of(one.any_of(), building)});
+  for (const auto& one : from.affinity())
+    rule_set.affinity.push_back(build_neighbours(one, building));
   for (const auto& one : from.anti_affinity())
-    made.anti_affinity.push_back(build_neighbours(one, building));
-  for (const auto& one : from.spread()) made.spread.push_back(build_spread_rule(one, building));
-  return made;
+    rule_set.anti_affinity.push_back(build_neighbours(one, building));
+  for (const auto& one : from.spread()) rule_set.spread.push_back(build_spread_rule(one, building));
+  return rule_set;
 }
 
-void check_rule_names(const scenario::Scenario& from, const Scenario& made,
+void check_rule_names(const scenario::Scenario& from, const Scenario& built,
                       const std::set<std::string_view>& names, const Building& building) {
   const auto check = [&](const google::protobuf::Message& at, const char* field,
                          const std::string& name) {
@@ -143,7 +145,7 @@ void check_rule_names(const scenario::Scenario& from, const Scenario& made,
     for (const std::string& name : loss.rules()) check(loss, "rules", name);
   }
   int index = 0;
-  for (const TraceSpec& trace : made.traces) {
+  for (const TraceSpec& trace : built.traces) {
     const std::string* last = nullptr;
     for (const TraceJob& job : trace.jobs) {
       if (last != nullptr && *last == job.rules) continue;
@@ -157,31 +159,31 @@ void check_rule_names(const scenario::Scenario& from, const Scenario& made,
 
 }  // namespace
 
-placement::AgentTerms build_agent_terms(const scenario::AgentClass& from,
-                                        const Building& building) {
+placement::AgentTerms build_agent_settings(const scenario::AgentClass& from,
+                                           const Building& building) {
   return {.labels = build_labels(from.labels()),
           .taints = parse_items(from, "taints", from.taints(), placement::parse_taint, building),
           .tasks_max = from.has_tasks_max() ? std::optional(from.tasks_max()) : std::nullopt,
           .cordoned = from.cordoned()};
 }
 
-void build_rules(const scenario::Scenario& from, const Building& building, Scenario& made) {
+void build_rules(const scenario::Scenario& from, const Building& building, Scenario& built) {
   std::set<std::string_view> names;
-  made.rules.reserve(static_cast<std::size_t>(from.rules_size()));
+  built.rules.reserve(static_cast<std::size_t>(from.rules_size()));
   for (const scenario::Rules& one : from.rules()) {
     if (!names.insert(one.name()).second) {
       building.refuse(
           one, "name",
           "two sets of rules have the name " + quote_input(one.name()) + "; expected unique names");
     }
-    made.rules.push_back(build_rule_set(one, building));
+    built.rules.push_back(build_rule_set(one, building));
   }
   for (const scenario::Budget& one : from.budgets()) {
-    made.budgets.push_back({one.name(),
-                            parse_items(one, "tasks", one.tasks(), condition_of, building),
-                            one.away_max()});
+    built.budgets.push_back({one.name(),
+                             parse_items(one, "tasks", one.tasks(), condition_of, building),
+                             one.away_max()});
   }
-  check_rule_names(from, made, names, building);
+  check_rule_names(from, built, names, building);
 }
 
 }  // namespace meseta

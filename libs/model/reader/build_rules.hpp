@@ -5,11 +5,12 @@
 
 namespace meseta {
 
-[[nodiscard]] placement::AgentTerms build_agent_terms(const scenario::AgentClass& from,
-                                                      const Building& building);
+[[nodiscard]] placement::AgentTerms build_agent_settings(const scenario::AgentClass& from,
+                                                         const Building& building);
 
-// Adds the placement rules and the disruption budgets to `made`. The frameworks and traces of
-// `made` must already be set, because this function checks that the rule sets that they name exist.
-void build_rules(const scenario::Scenario& from, const Building& building, Scenario& made);
+// Adds the placement rules and the disruption budgets to `built`. The frameworks and traces of
+// `built` must already be set, because this function checks that the rule sets that they name
+// exist.
+void build_rules(const scenario::Scenario& from, const Building& building, Scenario& built);
 
 }  // namespace meseta

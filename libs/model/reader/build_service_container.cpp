@@ -78,7 +78,7 @@ bool has_own_network(const services::TaskSpec& task) {
 }
 
 // Splits `text` at its first colon. The second part is empty if there is no colon.
-std::pair<std::string, std::string> around_colon(const std::string& text) {
+std::pair<std::string, std::string> split_at_colon(const std::string& text) {
   const std::size_t colon = text.find(':');
   return {text.substr(0, colon), colon == std::string::npos ? "" : text.substr(colon + 1)};
 }
@@ -123,7 +123,7 @@ class ContainerSettingsBuilder {
 
   // Returns the normalized mount target `text`, and records that it is in use. If the path is
   // invalid or already in use, reports an error and returns an empty string.
-  std::string take_target(const char* key, int index, const std::string& text) {
+  std::string claim_target(const char* key, int index, const std::string& text) {
     std::string path = container_path(text);
     if (!path.empty() && targets_.insert(path).second) return path;
     refuse_item(key, index, text, "an absolute path without .. at which nothing else is mounted");
@@ -132,11 +132,11 @@ class ContainerSettingsBuilder {
 
   void add_mounts(const char* key, const google::protobuf::RepeatedPtrField<std::string>& items) {
     for (int i = 0; i < items.size(); ++i) {
-      auto [source, target] = around_colon(items[i]);
+      auto [source, target] = split_at_colon(items[i]);
       if (target.ends_with(":ro")) target.resize(target.size() - 3);
       while (source.size() > 1 && source.ends_with('/')) source.pop_back();
       if (source.empty() || target.empty()) return refuse_item(key, i, items[i], "SOURCE:PATH");
-      to_.mounts.push_back({source, take_target(key, i, target), &items == &from_.secret_files()});
+      to_.mounts.push_back({source, claim_target(key, i, target), &items == &from_.secret_files()});
     }
   }
 
@@ -147,7 +147,7 @@ class ContainerSettingsBuilder {
     };
     const scenario::Data& data = from_.data();
     for (int i = 0; i < data.folders_size(); ++i) {
-      auto [name, text] = around_colon(data.folders(i));
+      auto [name, text] = split_at_colon(data.folders(i));
       const bool read_only = text.ends_with(":ro");
       if (read_only) text.resize(text.size() - 3);
       const std::string path = container_path(text);
@@ -166,11 +166,11 @@ class ContainerSettingsBuilder {
 
   void add_tmpfs() {
     for (int i = 0; i < from_.tmpfs_size(); ++i) {
-      const auto [path, size] = around_colon(from_.tmpfs(i));
+      const auto [path, size] = split_at_colon(from_.tmpfs(i));
       const std::int64_t megabytes = size.empty() ? 0 : parse_megabytes(size).value_or(-1);
       if (megabytes < (size.empty() ? 0 : 1) || megabytes > INT32_MAX)
         return refuse_item("tmpfs", i, from_.tmpfs(i), "PATH or PATH:SIZE, as in /run:64MB");
-      to_.tmpfs.push_back({take_target("tmpfs", i, path), static_cast<std::uint32_t>(megabytes)});
+      to_.tmpfs.push_back({claim_target("tmpfs", i, path), static_cast<std::uint32_t>(megabytes)});
     }
   }
 
@@ -179,11 +179,11 @@ class ContainerSettingsBuilder {
       std::string text = from_.devices(i);
       const bool read_only = text.ends_with(":ro");
       if (read_only) text.resize(text.size() - 3);
-      const auto [host, inner] = around_colon(text);
+      const auto [host, inner] = split_at_colon(text);
       if (!container_path(host).starts_with("/dev/"))
         return refuse_item("devices", i, from_.devices(i), "a path in /dev");
       to_.devices.push_back({container_path(host),
-                             take_target("devices", i, inner.empty() ? host : inner), read_only});
+                             claim_target("devices", i, inner.empty() ? host : inner), read_only});
     }
   }
 
@@ -193,7 +193,7 @@ class ContainerSettingsBuilder {
     };
     for (const scenario::Variable& one : from_.rlimits()) {
       const std::string name = known_name(one.name(), kRlimitNames);
-      const auto [first, second] = around_colon(one.value());
+      const auto [first, second] = split_at_colon(one.value());
       const auto soft = amount(first);
       const auto hard = second.empty() ? soft : amount(second);
       if (name.empty()) {

@@ -14,20 +14,20 @@ namespace {
 
 std::vector<services::PublishedPort> build_published(const scenario::ServiceOrJob& from,
                                                      const Building& building) {
-  std::vector<services::PublishedPort> made;
+  std::vector<services::PublishedPort> published;
   std::set<std::uint32_t> keys;
   for (const scenario::Publish& one : from.publish()) {
-    made.push_back({.port = static_cast<std::uint16_t>(one.port()),
-                    .to = static_cast<std::uint16_t>(one.to() == 0 ? one.port() : one.to()),
-                    .udp = one.protocol() == scenario::Port::UDP,
-                    .loopback = one.loopback(),
-                    .keeps_client = one.keep_client_address()});
-    if (keys.insert(made.back().key()).second) continue;
+    published.push_back({.port = static_cast<std::uint16_t>(one.port()),
+                         .to = static_cast<std::uint16_t>(one.to() == 0 ? one.port() : one.to()),
+                         .udp = one.protocol() == scenario::Port::UDP,
+                         .loopback = one.loopback(),
+                         .keeps_client = one.keep_client_address()});
+    if (keys.insert(published.back().key()).second) continue;
     building.refuse(one, "port",
-                    "the port " + services::port_text(made.back().key()) +
+                    "the port " + services::port_text(published.back().key()) +
                         " is published twice; expected each port once");
   }
-  return made;
+  return published;
 }
 
 // If a service has an HTTP or TCP health check but no `ports`, adds the published port that the
@@ -95,32 +95,32 @@ std::vector<services::JoinedNetwork> build_joined_networks(const scenario::Servi
   // The limit on the `shared_with` items in all networks of a service. For each instance, each item
   // adds one entry to every router.
   constexpr std::size_t kSharingsMax = 100;
-  std::vector<services::JoinedNetwork> made;
+  std::vector<services::JoinedNetwork> networks;
   std::size_t sharings = 0;
   for (const scenario::JoinedNetwork& one : from.networks()) {
     if (!services::is_network_name(one.name())) {
       building.refuse(one, "name",
                       "the network is " + quote_input(one.name()) +
                           "; expected a name of at most 189 letters, digits and -._");
-    } else if (std::ranges::count(made, one.name(), &services::JoinedNetwork::name) > 0) {
+    } else if (std::ranges::count(networks, one.name(), &services::JoinedNetwork::name) > 0) {
       building.refuse(one, "name",
                       "the network " + one.name() + " is named twice; expected each network once");
     }
-    made.push_back(
+    networks.push_back(
         {.name = one.name(),
          .internal = one.internal(),
          .external = one.external(),
          .aliases = build_aliases(one, building),
          .shared_with = build_namespaces(one, "shared_with", one.shared_with(), building)});
-    sharings += made.back().shared_with.size();
+    sharings += networks.back().shared_with.size();
   }
   if (sharings > kSharingsMax) {
     building.refuse(from, "networks",
                     "shared_with has " + std::to_string(sharings) +
                         " items in all networks together; expected at most 100");
   }
-  std::ranges::sort(made, {}, &services::JoinedNetwork::name);
-  return made;
+  std::ranges::sort(networks, {}, &services::JoinedNetwork::name);
+  return networks;
 }
 
 }  // namespace

@@ -50,16 +50,16 @@ void check_job_combinations(const scenario::ServiceOrJob& from, const services::
 // Searches depth first along `uses` and `depends_on`, starting at the service `name`, and reports
 // an error for a cycle. Visited services are removed from `unseen`. `path` holds the services on
 // the current search path.
-void check_waiting(const std::string& name,
-                   std::map<std::string, const scenario::ServiceOrJob*>& unseen,
-                   std::set<std::string>& path, const Building& building) {
+void check_dependency_cycle(const std::string& name,
+                            std::map<std::string, const scenario::ServiceOrJob*>& unseen,
+                            std::set<std::string>& path, const Building& building) {
   const auto entry = unseen.extract(name);
   if (entry.empty()) return;
   const scenario::ServiceOrJob& from = *entry.mapped();
   path.insert(name);
   for (const bool uses : {true, false}) {
     for (const std::string& other : uses ? from.uses() : from.depends_on()) {
-      check_waiting(other, unseen, path, building);
+      check_dependency_cycle(other, unseen, path, building);
       if (!path.contains(other)) continue;
       building.refuse(from, uses ? "uses" : "depends_on",
                       quote_input(name) +
@@ -177,7 +177,7 @@ void check_uses(const scenario::Scenario& from, const Building& building) {
     }
   }
   std::set<std::string> path;
-  while (!all.empty()) check_waiting(all.begin()->second->name(), all, path, building);
+  while (!all.empty()) check_dependency_cycle(all.begin()->second->name(), all, path, building);
 }
 
 void warn_of_absent_services(const scenario::Scenario& from, const Building& building) {

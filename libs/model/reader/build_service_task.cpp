@@ -20,7 +20,7 @@ using services::TaskSpec;
 
 // Returns true if the resources in `text` mention the resource `name`. This searches the text,
 // because parsing it into Resources would drop an amount of 0.
-bool names_resource(std::string text, std::string_view name) {
+bool mentions_resource(std::string text, std::string_view name) {
   const auto separates = [](char c) {
     return std::string_view(";:(\"\t\r\n").find(c) != std::string_view::npos;
   };
@@ -33,7 +33,7 @@ Resources unnamed_defaults(const Program& from) {
   const auto* const field = Program::descriptor()->FindFieldByName("resources");
   const Resources all = parse_resources(rule_of(*field).preset()).value_or(Resources());
   return all.filter(
-      [&](const Resource& one) { return !names_resource(from.resources(), one.name.view()); });
+      [&](const Resource& one) { return !mentions_resource(from.resources(), one.name.view()); });
 }
 
 // Returns the resources of `from`, with defaults for those that it does not mention. The result is
@@ -67,7 +67,7 @@ bool is_variable_name(std::string_view name) {
 
 template <class Program>
 std::vector<services::NamedText> build_environment(const Program& from, const Building& building) {
-  std::vector<services::NamedText> made;
+  std::vector<services::NamedText> variables;
   std::set<std::string> names;
   for (const auto* const list : {&from.environment(), &from.secrets(), &from.agent_secrets()}) {
     const bool secret = list == &from.secrets();
@@ -83,34 +83,35 @@ std::vector<services::NamedText> build_environment(const Program& from, const Bu
       } else if (reference && one.value().empty()) {
         building.refuse(one, {}, variable + " has no secret; expected its name on the agents");
       }
-      made.push_back({.name = one.name(), .reference = reference});
-      (secret ? made.back().source : made.back().text) = one.value();
+      variables.push_back({.name = one.name(), .reference = reference});
+      (secret ? variables.back().source : variables.back().text) = one.value();
     }
   }
-  std::sort(made.begin(), made.end(), [](const auto& a, const auto& b) { return a.name < b.name; });
-  return made;
+  std::sort(variables.begin(), variables.end(),
+            [](const auto& a, const auto& b) { return a.name < b.name; });
+  return variables;
 }
 
 std::vector<services::NamedText> build_files(const scenario::ServiceOrJob& from,
                                              const Building& building) {
-  std::vector<services::NamedText> made;
+  std::vector<services::NamedText> files;
   std::set<std::string> names;
   for (const std::string& path : from.files()) {
-    made.push_back({.name = path.substr(path.rfind('/') + 1), .source = path});
-    if (names.insert(made.back().name).second) continue;
+    files.push_back({.name = path.substr(path.rfind('/') + 1), .source = path});
+    if (names.insert(files.back().name).second) continue;
     building.refuse(from, "files",
-                    "two files have the name " + quote_input(made.back().name) +
+                    "two files have the name " + quote_input(files.back().name) +
                         "; expected unique names, as all are put into the sandbox");
   }
-  if (!made.empty() && from.command().empty() && from.arguments().empty()) {
+  if (!files.empty() && from.command().empty() && from.arguments().empty()) {
     building.refuse(from, "files", "files is given without command; expected both");
   }
-  return made;
+  return files;
 }
 
 std::vector<services::Port> build_ports(const scenario::ServiceOrJob& from,
                                         const Building& building) {
-  std::vector<services::Port> made;
+  std::vector<services::Port> ports;
   std::set<std::string> names;
   std::set<std::uint32_t> fixed;
   for (const scenario::Port& port : from.ports()) {
@@ -123,17 +124,17 @@ std::vector<services::Port> build_ports(const scenario::ServiceOrJob& from,
       building.refuse(port, "host",
                       "two ports have the same host port; expected different host ports");
     }
-    made.push_back({.inner = port.port(),
-                    .host = port.host(),
-                    .name = port.name(),
-                    .udp = port.protocol() == scenario::Port::UDP});
+    ports.push_back({.inner = port.port(),
+                     .host = port.host(),
+                     .name = port.name(),
+                     .udp = port.protocol() == scenario::Port::UDP});
   }
-  return made;
+  return ports;
 }
 
 std::vector<services::Volume> build_volumes(const scenario::ServiceOrJob& from,
                                             const Building& building) {
-  std::vector<services::Volume> made;
+  std::vector<services::Volume> volumes;
   for (int i = 0; i < from.volumes_size(); ++i) {
     std::string text = from.volumes(i);
     const bool read_only = text.ends_with(":ro");
@@ -146,9 +147,9 @@ std::vector<services::Volume> build_volumes(const scenario::ServiceOrJob& from,
                                    "; expected HOST:CONTAINER or HOST:CONTAINER:ro");
       break;
     }
-    made.push_back({text.substr(0, colon), text.substr(colon + 1), read_only});
+    volumes.push_back({text.substr(0, colon), text.substr(colon + 1), read_only});
   }
-  return made;
+  return volumes;
 }
 
 // Builds the health settings for `image: true` or `disable: true`. A setting that the file does not
@@ -190,19 +191,19 @@ services::Health build_health(const scenario::ServiceOrJob& service, const Build
   if (from.image() || from.disable()) return build_image_health(service, building);
   if (from.grace_interval() != 0)
     building.refuse(from, "grace_interval", "grace_interval is given without image; expected both");
-  services::Health made{.kind = from.tcp() ? CheckKind::Tcp : CheckKind::Command,
-                        .target = from.http() + from.command(),
-                        .interval = nanoseconds(from.interval()),
-                        .timeout = nanoseconds(from.timeout()),
-                        .grace = nanoseconds(from.grace()),
-                        .failures_max = from.failures(),
-                        .arguments = {from.arguments().begin(), from.arguments().end()}};
-  if (!from.http().empty()) made.kind = CheckKind::Http;
-  if (made.kind == CheckKind::Http && !made.target.starts_with('/')) {
+  services::Health health{.kind = from.tcp() ? CheckKind::Tcp : CheckKind::Command,
+                          .target = from.http() + from.command(),
+                          .interval = nanoseconds(from.interval()),
+                          .timeout = nanoseconds(from.timeout()),
+                          .grace = nanoseconds(from.grace()),
+                          .failures_max = from.failures(),
+                          .arguments = {from.arguments().begin(), from.arguments().end()}};
+  if (!from.http().empty()) health.kind = CheckKind::Http;
+  if (health.kind == CheckKind::Http && !health.target.starts_with('/')) {
     building.refuse(from, "http",
-                    "http is " + quote_input(made.target) + "; expected a path such as /health");
+                    "http is " + quote_input(health.target) + "; expected a path such as /health");
   }
-  if (made.kind == CheckKind::Command) return made;
+  if (health.kind == CheckKind::Command) return health;
   const auto& ports = service.ports();
   const auto port = std::find_if(ports.begin(), ports.end(), [&](const scenario::Port& one) {
     return one.protocol() == scenario::Port::TCP &&
@@ -210,31 +211,31 @@ services::Health build_health(const scenario::ServiceOrJob& service, const Build
             from.port() == std::to_string(one.port()));
   });
   // If the service has `publish` but no `ports`, build_service_network() chooses the port to check.
-  if (ports.empty() && !service.publish().empty()) return made;
+  if (ports.empty() && !service.publish().empty()) return health;
   if (port == ports.end()) {
     building.refuse(from, "port",
                     "the TCP port to check is not a port of the service; expected it in ports, as "
                     "in ports: [80]");
   }
-  made.port = static_cast<std::uint32_t>(port - ports.begin());
-  return made;
+  health.port = static_cast<std::uint32_t>(port - ports.begin());
+  return health;
 }
 
 std::vector<services::Constraint> build_agent_constraints(const scenario::ServiceOrJob& from,
                                                           const Building& building) {
-  std::vector<services::Constraint> made;
+  std::vector<services::Constraint> constraints;
   Re2Matchers matchers;
   for (int i = 0; i < from.constraints_size(); ++i) {
     const auto constraint = services::parse_constraint(from.constraints(i), matchers);
     if (constraint) {
-      made.push_back(*constraint);
+      constraints.push_back(*constraint);
     } else {
       building.findings.refuse(building.places.of_item(from, "constraints", i),
                                "the constraint is " + quote_input(from.constraints(i)) + ": " +
                                    constraint.error().message);
     }
   }
-  return made;
+  return constraints;
 }
 
 TaskSpec::Containerizer build_containerizer(const scenario::ServiceOrJob& from,
@@ -254,7 +255,7 @@ TaskSpec::Containerizer build_containerizer(const scenario::ServiceOrJob& from,
 }
 
 template <class Program>
-void refuse_idle(const Program& from, const Building& building) {
+void refuse_no_program(const Program& from, const Building& building) {
   building.refuse(
       from, {}, quote_input(from.name()) + " has nothing to run; expected image, command, or both");
 }
@@ -264,7 +265,7 @@ std::string build_command(const scenario::ServiceOrJob& from, const Building& bu
     building.refuse(from, "arguments", "arguments is given with command; expected one of them");
   }
   if (has_own_program(from)) return from.command();
-  if (from.sidecars().empty()) refuse_idle(from, building);
+  if (from.sidecars().empty()) refuse_no_program(from, building);
   return services::kIdleCommand;
 }
 
@@ -280,7 +281,7 @@ void add_companions(const scenario::ServiceOrJob& from, const Building& building
         building.refuse(one, "name",
                         "two sidecars or steps have the name " + name + "; expected unique names");
       }
-      if (one.image().empty() && one.command().empty()) refuse_idle(one, building);
+      if (one.image().empty() && one.command().empty()) refuse_no_program(one, building);
       for (const std::string key : {"before_steps", "restart"}) {
         if (!step || !building.places.given(one, key)) continue;
         building.refuse(one, key, "a step has no " + key + "; expected it only in sidecars");
@@ -308,14 +309,14 @@ services::Behavior build_behavior(const scenario::Behavior& from, const scenario
         quote_input(of.name()) + " has no health check to fail; expected works or fails");
   }
   using Outcome = services::Behavior::Outcome;
-  services::Behavior made{.after = nanoseconds(from.after())};
-  if (from.outcome() == scenario::Behavior::FAILS) made.outcome = Outcome::Fails;
-  if (from.outcome() == scenario::Behavior::UNHEALTHY) made.outcome = Outcome::Unhealthy;
-  return made;
+  services::Behavior behavior{.after = nanoseconds(from.after())};
+  if (from.outcome() == scenario::Behavior::FAILS) behavior.outcome = Outcome::Fails;
+  if (from.outcome() == scenario::Behavior::UNHEALTHY) behavior.outcome = Outcome::Unhealthy;
+  return behavior;
 }
 
 TaskSpec build_service_task(const scenario::ServiceOrJob& from, const Building& building) {
-  TaskSpec made{.image = from.image(),
+  TaskSpec task{.image = from.image(),
                 .command = build_command(from, building),
                 .resources = build_amounts(from, building),
                 .role = from.role(),
@@ -338,10 +339,10 @@ TaskSpec build_service_task(const scenario::ServiceOrJob& from, const Building& 
                 .data = build_data(from, building),
                 .uses = sorted_names(from.uses()),
                 .arguments = {from.arguments().begin(), from.arguments().end()}};
-  if (from.has_priority()) made.priority = static_cast<Priority>(from.priority());
-  add_templates(from, building, made);
-  add_companions(from, building, made);
-  return made;
+  if (from.has_priority()) task.priority = static_cast<Priority>(from.priority());
+  add_templates(from, building, task);
+  add_companions(from, building, task);
+  return task;
 }
 
 }  // namespace meseta

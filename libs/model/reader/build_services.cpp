@@ -48,7 +48,7 @@ void build_sensitive(const Definition& from, const Building& building, services:
   }
 }
 
-void refuse_keys_of_the_other(const Definition& from, bool job, const Building& building) {
+void refuse_inapplicable_keys(const Definition& from, bool job, const Building& building) {
   const std::vector<const char*> of_services{"data",     "ports",   "health",  "update", "spread",
                                              "at_least", "publish", "aliases", "allow",  "restart"};
   const std::vector<const char*> of_jobs{"schedule", "retries", "timeout", "at_once", "time_zone"};
@@ -64,7 +64,7 @@ void refuse_keys_of_the_other(const Definition& from, bool job, const Building& 
 // Replaces some crontab forms by their equivalents: `@midnight`, `@annually`, `*/60` for minutes
 // and `*/24` for hours. The replacement happens here because a scheduler of an earlier release
 // would never run a job whose schedule has such a form.
-std::string usual_schedule(std::string text) {
+std::string normalize_schedule(std::string text) {
   if (text == "@midnight") return "@daily";
   if (text == "@annually") return "@yearly";
   std::size_t begin = 0;
@@ -78,57 +78,58 @@ std::string usual_schedule(std::string text) {
   return text;
 }
 
-services::Terms build_service_terms(const Definition& from, bool job, const Building& building) {
-  services::Terms made{.job = job,
-                       .instances = from.instances(),
-                       .depends_on = {from.depends_on().begin(), from.depends_on().end()},
-                       .backoff = nanoseconds(from.backoff()),
-                       .backoff_max = nanoseconds(from.backoff_max()),
-                       .schedule = usual_schedule(from.schedule()),
-                       .retries = from.retries(),
-                       .everywhere = building.places.given(from, "instances: all"),
-                       .at_once = from.at_once(),
-                       .time_zone = from.time_zone(),
-                       .at_least = from.at_least(),
-                       .may_finish = from.restart() == Definition::ON_FAILURE,
-                       .only_started = sorted_names(from.only_started()),
-                       .warnings = {from.warnings().begin(), from.warnings().end()}};
-  for (const std::string& name : made.only_started) {
-    if (std::ranges::count(made.depends_on, name) > 0) continue;
+services::Terms build_service_settings(const Definition& from, bool job, const Building& building) {
+  services::Terms settings{.job = job,
+                           .instances = from.instances(),
+                           .depends_on = {from.depends_on().begin(), from.depends_on().end()},
+                           .backoff = nanoseconds(from.backoff()),
+                           .backoff_max = nanoseconds(from.backoff_max()),
+                           .schedule = normalize_schedule(from.schedule()),
+                           .retries = from.retries(),
+                           .everywhere = building.places.given(from, "instances: all"),
+                           .at_once = from.at_once(),
+                           .time_zone = from.time_zone(),
+                           .at_least = from.at_least(),
+                           .may_finish = from.restart() == Definition::ON_FAILURE,
+                           .only_started = sorted_names(from.only_started()),
+                           .warnings = {from.warnings().begin(), from.warnings().end()}};
+  for (const std::string& name : settings.only_started) {
+    if (std::ranges::count(settings.depends_on, name) > 0) continue;
     building.refuse(from, "only_started",
                     quote_input(name) + " is not in depends_on; expected it there too");
   }
-  if (!made.time_zone.empty()) {
-    const auto rule = zone_rule_of(made.time_zone);
-    made.zone_rule = rule.value_or("");
+  if (!settings.time_zone.empty()) {
+    const auto rule = zone_rule_of(settings.time_zone);
+    settings.zone_rule = rule.value_or("");
     if (!rule) {
-      building.refuse(from, "time_zone",
-                      "time_zone is " + quote_input(made.time_zone) + ": " + rule.error().message);
+      building.refuse(
+          from, "time_zone",
+          "time_zone is " + quote_input(settings.time_zone) + ": " + rule.error().message);
     }
   }
   if (!building.places.given(from, "backoff_max")) {
-    made.backoff_max = std::max(made.backoff_max, made.backoff);
-  } else if (made.backoff_max < made.backoff) {
+    settings.backoff_max = std::max(settings.backoff_max, settings.backoff);
+  } else if (settings.backoff_max < settings.backoff) {
     building.refuse(from, "backoff_max", "backoff_max is below backoff; expected at least backoff");
   }
   if (from.has_update()) {
     const scenario::Update& update = from.update();
-    made.update = {.at_once = update.at_once(),
-                   .unavailable = update.unavailable(),
-                   .failures_max = update.failures(),
-                   .rolls_back = update.on_failure() == scenario::Update::ROLLBACK,
-                   .healthy_for = nanoseconds(update.healthy_for()),
-                   .drain = nanoseconds(update.drain()),
-                   .timeout = nanoseconds(update.timeout()),
-                   .canary = update.canary(),
-                   .order = static_cast<services::UpdateTerms::Order>(update.order())};
+    settings.update = {.at_once = update.at_once(),
+                       .unavailable = update.unavailable(),
+                       .failures_max = update.failures(),
+                       .rolls_back = update.on_failure() == scenario::Update::ROLLBACK,
+                       .healthy_for = nanoseconds(update.healthy_for()),
+                       .drain = nanoseconds(update.drain()),
+                       .timeout = nanoseconds(update.timeout()),
+                       .canary = update.canary(),
+                       .order = static_cast<services::UpdateTerms::Order>(update.order())};
   }
-  if (const auto valid = services::Schedule::parse(made.schedule);
-      !made.schedule.empty() && !valid) {
+  if (const auto valid = services::Schedule::parse(settings.schedule);
+      !settings.schedule.empty() && !valid) {
     building.refuse(from, "schedule",
                     "schedule is " + quote_input(from.schedule()) + ": " + valid.error().message);
   }
-  return made;
+  return settings;
 }
 
 void check_availability(const Definition& from, const services::ServiceSpec& spec,
@@ -215,9 +216,9 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
                         "the file is too large; expected at most 1000 services and jobs, with "
                         "10000 instances in total");
       }
-      refuse_keys_of_the_other(one, job, building);
+      refuse_inapplicable_keys(one, job, building);
       stack.services.push_back({one.name(), build_service_task(one, building),
-                                build_service_terms(one, job, building),
+                                build_service_settings(one, job, building),
                                 !job && !building.places.given(one, "instances")});
       build_service_network(one, from.private_network(), building, stack.services.back());
       build_service_container(one, !stack.space.empty(), building, stack.services.back().task);
@@ -260,50 +261,50 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
                                   {scenario::Change::PROMOTE, Kind::Promote},
                                   {scenario::Change::DELETE_DATA, Kind::DeleteData},
                                   {scenario::Change::MOVE_DATA, Kind::MoveData}};
-  services::Change made{.kind = kinds.at(from.kind()),
-                        .subjects = {{.name = from.service(), .instances = from.instances()}},
-                        .at = nanoseconds(from.at())};
+  services::Change change{.kind = kinds.at(from.kind()),
+                          .subjects = {{.name = from.service(), .instances = from.instances()}},
+                          .at = nanoseconds(from.at())};
   if (!definitions.contains(from.service())) {
     building.refuse(from, "service",
                     "the file has no service or job " + quote_input(from.service()) +
                         known_names(from.service(), defined_names(definitions), "none"));
   }
-  if (from.has_instances() != (made.kind == Kind::Scale)) {
+  if (from.has_instances() != (change.kind == Kind::Scale)) {
     building.refuse(from, "instances", "expected instances if the kind is scale, and only then");
   }
-  if (from.has_simulate() && made.kind != Kind::Restart) {
+  if (from.has_simulate() && change.kind != Kind::Restart) {
     building.refuse(from, "simulate", "expected simulate only if the kind is update");
   }
-  if (from.has_version() && made.kind != Kind::Rollback) {
+  if (from.has_version() && change.kind != Kind::Rollback) {
     building.refuse(from, "version", "expected version only if the kind is rollback");
   }
-  const bool of_data = made.kind == Kind::DeleteData || made.kind == Kind::MoveData;
+  const bool of_data = change.kind == Kind::DeleteData || change.kind == Kind::MoveData;
   if (from.has_index() && !of_data) {
     building.refuse(from, "index", "expected index only if the kind is delete_data or move_data");
   }
-  if (!from.to().empty() && made.kind != Kind::MoveData) {
+  if (!from.to().empty() && change.kind != Kind::MoveData) {
     building.refuse(from, "to", "expected the key 'to' only if the kind is move_data");
   }
-  if (building.findings.any()) return made;
+  if (building.findings.any()) return change;
   const Definition& service = *definitions.at(from.service());
   const std::string name = quote_input(from.service());
-  if (made.kind == Kind::Promote && service.update().canary() == 0) {
+  if (change.kind == Kind::Promote && service.update().canary() == 0) {
     building.refuse(from, "kind", name + " has no canary to promote; expected update.canary");
   }
   if (of_data && (!service.has_data() || !service.data().of().empty())) {
     building.refuse(from, "kind",
-                    name + " has nothing to " + (made.transfers() ? "move" : "delete") +
+                    name + " has nothing to " + (change.transfers() ? "move" : "delete") +
                         "; expected a service with data");
   }
-  if (made.transfers() && !from.has_index() && service.instances() > 1) {
+  if (change.transfers() && !from.has_index() && service.instances() > 1) {
     building.refuse(from, "kind", name + " has several volumes; expected an index");
   }
-  services::Change::Subject& subject = made.subjects.front();
+  services::Change::Subject& subject = change.subjects.front();
   subject.version = from.version();
   subject.to = from.to();
   if (from.has_index()) subject.index = from.index();
   if (from.has_simulate()) subject.simulated = build_behavior(from.simulate(), service, building);
-  return made;
+  return change;
 }
 
 // Appends the scenario's `changes` to `changes` in order of time, and validates each change by
@@ -328,12 +329,12 @@ void add_changes(const scenario::Scenario& from, const Definitions& definitions,
         change->kind() == scenario::Change::DELETE_DATA) {
       continue;
     }
-    const auto made = services::make_change(changes.back(), state);
-    if (!made) return building.refuse(*change, {}, made.error().message);
+    const auto applied = services::make_change(changes.back(), state);
+    if (!applied) return building.refuse(*change, {}, applied.error().message);
   }
 }
 
-void add_usual_ports(std::vector<AgentClass>& cluster) {
+void add_default_ports(std::vector<AgentClass>& cluster) {
   for (AgentClass& agents : cluster) {
     const auto resources = parse_resources(agents.resources);
     if (!resources || !resources->ports().empty() || agents.resources.starts_with('[')) continue;
@@ -384,26 +385,26 @@ std::optional<FrameworkSpec> build_services(const scenario::Scenario& from,
                     "the file has neither services nor jobs; expected at least one of them");
     return std::nullopt;
   }
-  FrameworkSpec made{
+  FrameworkSpec spec{
       .name = from.namespace_().empty() ? services::kFrameworkName : from.namespace_(),
       .failover_timeout = services::kFailoverTimeout,
       .checkpoint = true,
       .policy = FrameworkSpec::kServices};
-  made.capabilities.revocable_resources = made.capabilities.shared_resources = false;
+  spec.capabilities.revocable_resources = spec.capabilities.shared_resources = false;
   Definitions definitions;
-  made.changes = {{.stack = build_stack(from, building, definitions)}};
-  if (!building.findings.any()) add_changes(from, definitions, building, made.changes);
-  made.role = made.changes.front().stack.services.front().task.role;
+  spec.changes = {{.stack = build_stack(from, building, definitions)}};
+  if (!building.findings.any()) add_changes(from, definitions, building, spec.changes);
+  spec.role = spec.changes.front().stack.services.front().task.role;
   for (const FrameworkSpec& other : within.frameworks) {
-    if (other.name != made.name) continue;
+    if (other.name != spec.name) continue;
     building.refuse(from, "frameworks",
-                    "the framework " + quote_input(made.name) +
+                    "the framework " + quote_input(spec.name) +
                         " already exists, and runs the services and jobs; expected another name");
   }
   warn_of_absent_services(from, building);
   add_disk_for_data(from, building, within.cluster);
-  add_usual_ports(within.cluster);
-  return made;
+  add_default_ports(within.cluster);
+  return spec;
 }
 
 }  // namespace meseta

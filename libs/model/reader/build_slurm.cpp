@@ -101,25 +101,26 @@ void build_slurm_reservations(const scenario::Scenario& from, const Scenario& wi
 
 // Returns a description of the first part of the scenario that the Slurm scheduler does not
 // support, for an error message. Returns null if it supports the whole scenario.
-const char* what_slurm_cannot_obey(const Scenario& made) {
-  if (made.frameworks.size() != 1 || made.frameworks[0].count != 1)
+const char* unsupported_by_slurm(const Scenario& built) {
+  if (built.frameworks.size() != 1 || built.frameworks[0].count != 1)
     return "no framework or more than one; expected exactly one";
-  const FrameworkSpec& only = made.frameworks[0];
+  const FrameworkSpec& only = built.frameworks[0];
   if (!only.trace || only.trace->start == TraceLoad::Start::Apart)
     return "tasks that start separately; expected a trace with start: easy or fcfs";
   if (!only.policy.empty() || only.placement == FrameworkSpec::Placement::BestFit)
     return "a framework with a policy or a placement; expected neither";
-  if (!made.policy.quotas.empty() || !made.policy.teams.empty() || made.policy.preemption.enabled)
+  if (!built.policy.quotas.empty() || !built.policy.teams.empty() ||
+      built.policy.preemption.enabled)
     return "quotas, teams or preemption; expected limits in slurm.accounts";
-  for (const TraceJob& job : made.traces[only.trace->trace].jobs) {
+  for (const TraceJob& job : built.traces[only.trace->trace].jobs) {
     if (job.priority) return "jobs with priorities; expected them in slurm.qos";
   }
-  for (const placement::Rules& one : made.rules) {
+  for (const placement::Rules& one : built.rules) {
     if (!one.affinity.empty() || !one.anti_affinity.empty() || !one.spread.empty() ||
         !one.host_ports.empty() || one.every_agent)
       return "rules about other tasks; expected only rules about agents";
   }
-  for (const AgentClass& agents : made.cluster) {
+  for (const AgentClass& agents : built.cluster) {
     if (agents.terms.tasks_max) return "agents with tasks_max; expected none";
   }
   return nullptr;
@@ -127,9 +128,9 @@ const char* what_slurm_cannot_obey(const Scenario& made) {
 
 }  // namespace
 
-void build_slurm(const scenario::Scenario& from, const Building& building, Scenario& made) {
+void build_slurm(const scenario::Scenario& from, const Building& building, Scenario& built) {
   if (!from.has_slurm()) return;
-  if (const char* const what = what_slurm_cannot_obey(made)) {
+  if (const char* const what = unsupported_by_slurm(built)) {
     return building.refuse(from, "slurm", std::string("slurm is given with ") + what);
   }
   const scenario::Slurm& given = from.slurm();
@@ -154,8 +155,8 @@ void build_slurm(const scenario::Scenario& from, const Building& building, Scena
                      .bf_max_job_part = given.bf_max_job_part()};
   build_slurm_accounts(given, building, policy);
   build_slurm_qos(given, building, policy);
-  build_slurm_reservations(from, made, building, policy);
-  made.slurm = std::move(policy);
+  build_slurm_reservations(from, built, building, policy);
+  built.slurm = std::move(policy);
 }
 
 }  // namespace meseta

@@ -5,7 +5,7 @@
 
 namespace meseta {
 
-// Sets `made.slurm`. The cluster, frameworks, traces and rules of `made` must already be set.
-void build_slurm(const scenario::Scenario& from, const Building& building, Scenario& made);
+// Sets `built.slurm`. The cluster, frameworks, traces and rules of `built` must already be set.
+void build_slurm(const scenario::Scenario& from, const Building& building, Scenario& built);
 
 }  // namespace meseta

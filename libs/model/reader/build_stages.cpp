@@ -51,9 +51,9 @@ TraceJob job_of_stage(const scenario::Stage& from, const Building& building) {
 }  // namespace
 
 LoadedTrace load_stages(const scenario::Framework& from, const Building& building) {
-  LoadedTrace made{.spec = {.name = "stages of " + from.name()},
-                   .source = &scenario::Trace::default_instance(),
-                   .stages_of = &from};
+  LoadedTrace trace{.spec = {.name = "stages of " + from.name()},
+                    .source = &scenario::Trace::default_instance(),
+                    .stages_of = &from};
   std::vector<std::string> names;
   std::map<std::string, std::uint32_t> numbers;
   for (const scenario::Stage& stage : from.stages()) {
@@ -65,33 +65,33 @@ LoadedTrace load_stages(const scenario::Framework& from, const Building& buildin
     names.push_back(stage.name());
   }
   for (const scenario::Stage& stage : from.stages()) {
-    TraceJob& job = made.spec.jobs.emplace_back(job_of_stage(stage, building));
+    TraceJob& job = trace.spec.jobs.emplace_back(job_of_stage(stage, building));
     for (const std::string& other : stage.after()) {
       const auto found = numbers.find(other);
       if (found == numbers.end()) {
         building.refuse(
             stage, "after",
             "there is no stage " + quote_input(other) + known_names(other, names, "one in stages"));
-        return made;
+        return trace;
       }
       job.after.push_back(found->second);
     }
   }
-  if (const auto chain = longest_chain(made.spec.jobs); !chain)
+  if (const auto chain = longest_chain(trace.spec.jobs); !chain)
     building.refuse(from, "stages", chain.error().message);
-  return made;
+  return trace;
 }
 
 TraceLoad build_stages_load(const scenario::Framework& from, const std::vector<LoadedTrace>& traces,
                             const Building& building) {
   const auto own = std::find_if(traces.begin(), traces.end(),
                                 [&](const LoadedTrace& trace) { return trace.stages_of == &from; });
-  TraceLoad made{.trace = static_cast<std::uint32_t>(own - traces.begin())};
+  TraceLoad load{.trace = static_cast<std::uint32_t>(own - traces.begin())};
   for (const scenario::Stage& stage : from.stages()) {
-    made.jobs.push_back(static_cast<std::uint32_t>(made.jobs.size()));
-    made.durations.push_back(build_distribution(stage.duration(), building));
+    load.jobs.push_back(static_cast<std::uint32_t>(load.jobs.size()));
+    load.durations.push_back(build_distribution(stage.duration(), building));
   }
-  return made;
+  return load;
 }
 
 }  // namespace meseta

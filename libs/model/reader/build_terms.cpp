@@ -25,11 +25,11 @@ bool* find_capability(FrameworkSpec& framework, std::string_view name) {
 }
 
 void build_capabilities(const scenario::Framework& from, const Building& building,
-                        FrameworkSpec& made) {
-  made.capabilities = {};
-  made.partition_aware = false;
+                        FrameworkSpec& spec) {
+  spec.capabilities = {};
+  spec.partition_aware = false;
   for (int i = 0; i < from.capabilities_size(); ++i) {
-    bool* const capability = find_capability(made, from.capabilities(i));
+    bool* const capability = find_capability(spec, from.capabilities(i));
     if (capability != nullptr && !*capability) {
       *capability = true;
       continue;
@@ -69,11 +69,11 @@ AttributeSelector build_selector(const scenario::AttributeConstraint& from,
 AttributePredicate build_predicate(const scenario::AttributeConstraint& from,
                                    const Building& building) {
   using Kind = AttributePredicate::Kind;
-  AttributePredicate made;
+  AttributePredicate predicate;
   int given = 0;
   const auto take = [&](bool there, Kind kind, const std::string& text) {
     if (!there) return;
-    made = {.kind = kind, .text = Text(text)};
+    predicate = {.kind = kind, .text = Text(text)};
     ++given;
   };
   take(from.has_exists(), from.exists() ? Kind::Exists : Kind::NotExists, {});
@@ -87,36 +87,37 @@ AttributePredicate build_predicate(const scenario::AttributeConstraint& from,
                         " conditions; expected exactly one of exists, text_equals, "
                         "text_not_equals, text_matches, text_not_matches");
   }
-  return made;
+  return predicate;
 }
 
 std::vector<ConstraintGroup> build_constraints(const scenario::Framework& from,
                                                const Building& building) {
-  std::vector<ConstraintGroup> made;
+  std::vector<ConstraintGroup> groups;
   for (const scenario::ConstraintGroup& group : from.offer_constraints()) {
-    made.emplace_back();
+    groups.emplace_back();
     for (const scenario::AttributeConstraint& constraint : group.attribute_constraints()) {
-      made.back().constraints.push_back(
+      groups.back().constraints.push_back(
           {build_selector(constraint, building), build_predicate(constraint, building)});
     }
   }
-  if (made.empty() || building.findings.any()) return made;
+  if (groups.empty() || building.findings.any()) return groups;
   // Compile the constraints as the master will, because the master would refuse a framework with
   // invalid constraints.
   Re2Matchers matchers;
-  const auto compiled = ConstraintFilter::compile({.roles = {{Text(from.role()), made}}}, matchers);
+  const auto compiled =
+      ConstraintFilter::compile({.roles = {{Text(from.role()), groups}}}, matchers);
   if (!compiled) building.refuse(from, "offer_constraints", compiled.error().message);
-  return made;
+  return groups;
 }
 
 }  // namespace
 
-void build_terms(const scenario::Framework& from, const Building& building, FrameworkSpec& made) {
+void build_terms(const scenario::Framework& from, const Building& building, FrameworkSpec& spec) {
   if (building.places.given(from, "capabilities")) {
-    build_capabilities(from, building, made);
+    build_capabilities(from, building, spec);
   }
-  made.min_allocatable_resources = from.min_allocatable_resources();
-  made.offer_constraints = build_constraints(from, building);
+  spec.min_allocatable_resources = from.min_allocatable_resources();
+  spec.offer_constraints = build_constraints(from, building);
 }
 
 }  // namespace meseta

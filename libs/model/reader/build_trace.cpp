@@ -47,7 +47,7 @@ JobIndices jobs_with(const TraceLabel& label, const std::string& value,
   return both;
 }
 
-std::string why_no_job(const TraceLabel& label, const std::string& value) {
+std::string no_match_message(const TraceLabel& label, const std::string& value) {
   if (label.jobs.contains(value)) {
     return " together with the other fields; expected a combination of values that at least one "
            "job has";
@@ -79,9 +79,9 @@ JobIndices selected_jobs(const scenario::TracePart::Select& from, const LoadedTr
     const std::string value = reflection.GetString(from, field);
     jobs = jobs_with(*label, value, jobs);
     if (!jobs->empty()) continue;
-    building.refuse(
-        from, label->field,
-        label->field + " " + quote_input(value) + " selects no job" + why_no_job(*label, value));
+    building.refuse(from, label->field,
+                    label->field + " " + quote_input(value) + " selects no job" +
+                        no_match_message(*label, value));
     return {};
   }
   if (jobs) return *std::move(jobs);
@@ -94,7 +94,7 @@ JobIndices selected_jobs(const scenario::TracePart::Select& from, const LoadedTr
 
 TraceLoad build_trace_load(const scenario::TracePart& from, const std::vector<LoadedTrace>& all,
                            const Building& building) {
-  TraceLoad made;
+  TraceLoad load;
   const auto is_stages = [](const LoadedTrace& trace) { return trace.stages_of != nullptr; };
   const std::span traces(all.begin(), std::find_if(all.begin(), all.end(), is_stages));
   const auto found = std::find_if(traces.begin(), traces.end(), [&](const LoadedTrace& trace) {
@@ -109,11 +109,11 @@ TraceLoad build_trace_load(const scenario::TracePart& from, const std::vector<Lo
         : traces.empty()      ? "the scenario has no traces"
                               : "the scenario has several traces, and none is named";
     building.refuse(from, "trace", what + known_names(from.trace(), names, "one in traces"));
-    return made;
+    return load;
   }
-  made.trace = static_cast<std::uint32_t>(found - traces.begin());
-  made.jobs = selected_jobs(from.select(), *found, building);
-  return made;
+  load.trace = static_cast<std::uint32_t>(found - traces.begin());
+  load.jobs = selected_jobs(from.select(), *found, building);
+  return load;
 }
 
 }  // namespace meseta

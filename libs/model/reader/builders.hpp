@@ -93,11 +93,11 @@ struct LoadedTrace {
                                           const std::vector<LoadedTrace>& traces,
                                           const Building& building);
 // Warns about traces that do not match the rest of the scenario. The cluster and frameworks of
-// `made` must already be set.
-void warn_of_traces(const std::vector<LoadedTrace>& traces, const Scenario& made,
+// `built` must already be set.
+void warn_of_traces(const std::vector<LoadedTrace>& traces, const Scenario& built,
                     const Building& building);
 // Sets the capabilities of the framework, and its constraints on the offers that it receives.
-void build_terms(const scenario::Framework& from, const Building& building, FrameworkSpec& made);
+void build_terms(const scenario::Framework& from, const Building& building, FrameworkSpec& spec);
 [[nodiscard]] TraceLoad build_trace_load(const scenario::TracePart& from,
                                          const std::vector<LoadedTrace>& traces,
                                          const Building& building);

@@ -30,7 +30,7 @@ struct AgentTasks {
     }
   }
 
-  [[nodiscard]] std::vector<std::string> suiting(std::uint32_t kind) const {
+  [[nodiscard]] std::vector<std::string> allowed_agents(std::uint32_t kind) const {
     std::vector<std::string> found;
     for (std::uint32_t i = 0; i < rule_index.layout().agents.size(); ++i) {
       if (rule_index.most(kind, i) > 0) found.push_back(rule_index.layout().agents[i].name);
@@ -73,7 +73,7 @@ void follow_in_trace(const AgentTasks& tasks, FrameworkSpec& framework, Scenario
   });
   std::vector<TraceJob> added;
   for (const auto& [kind, first] : firsts) {
-    for (const std::string& agent : tasks.suiting(kind)) {
+    for (const std::string& agent : tasks.allowed_agents(kind)) {
       if (!*tasks.is_new.find(Text(agent))) continue;
       TraceJob& copy = added.emplace_back(*first);
       constexpr std::size_t kNamePartMax = 160;
@@ -99,7 +99,7 @@ void follow_agents(Scenario& scenario) {
     const std::uint32_t kind = tasks.names.kind(framework, framework.service->task.rules);
     if (kind == 0) continue;
     std::uint32_t& instances = framework.service->instances;
-    instances = std::min(instances, static_cast<std::uint32_t>(tasks.suiting(kind).size()));
+    instances = std::min(instances, static_cast<std::uint32_t>(tasks.allowed_agents(kind).size()));
   }
 }
 

@@ -41,10 +41,10 @@ Result<ExternalFault> read_external_fault(std::string_view text, const Scenario&
   Places places;
   scenario::ExternalFault message;
   read_part(*root, "the fault", message, places, findings);
-  ExternalFault made;
-  if (!findings.any()) made = build_external_fault(message, within, {places, findings});
+  ExternalFault fault;
+  if (!findings.any()) fault = build_external_fault(message, within, {places, findings});
   if (findings.any()) return refuse(without_place(*findings.error()));
-  return made;
+  return fault;
 }
 
 YamlNode yaml_of_fault(const FaultSpec& fault) {
@@ -69,12 +69,12 @@ YamlNode yaml_of_fault(const ExternalFault& fault) {
   }
   FaultSpec rest = fault.kind == ExternalFault::Kind::OfCluster ? fault.cluster : FaultSpec{};
   rest.heal = fault.heal;
-  if (fault.of_its_agent) rest.agents = kItsAgent;
+  if (fault.targets_framework_agent) rest.agents = kItsAgent;
   add_target_and_extent(map, rest);
   return map;
 }
 
-std::optional<std::string> unused_external(const Scenario& scenario) {
+std::optional<std::string> unused_external_warning(const Scenario& scenario) {
   if (scenario.external == ExternalSpec{}) return std::nullopt;
   return "left out the section 'external', which only `meseta serve` and "
          "`meseta check SCENARIO -- COMMAND` use";

@@ -30,6 +30,6 @@ inline constexpr Re2Matchers::Options kTaskPatternLimits{.memory_bytes_max = 256
 
 // Returns a warning that the `external` section is ignored, or nullopt if the scenario has no such
 // section. It is for commands that run no external framework.
-[[nodiscard]] std::optional<std::string> unused_external(const Scenario& scenario);
+[[nodiscard]] std::optional<std::string> unused_external_warning(const Scenario& scenario);
 
 }  // namespace meseta

@@ -14,7 +14,7 @@ namespace meseta {
 
 namespace {
 
-std::optional<std::string> fault_in_full(const std::vector<FaultSpec>& faults) {
+std::optional<std::string> fault_needing_full_detail(const std::vector<FaultSpec>& faults) {
   for (std::size_t i = 0; i < faults.size(); ++i) {
     const FaultSpec& fault = faults[i];
     const bool of_agents = fault.master.empty() && fault.framework.empty();
@@ -45,7 +45,7 @@ bool limits_sessions(const CostSpec& costs) {
 }
 
 std::optional<std::string> needs_full_detail(const Scenario& scenario) {
-  if (auto fault = fault_in_full(scenario.faults)) return fault;
+  if (auto fault = fault_needing_full_detail(scenario.faults)) return fault;
   if (scenario.network.session_breaks_per_hour_milli > 0) {
     return "network.session_breaks_per_hour causes lost updates, which are not resent";
   }

@@ -40,7 +40,7 @@ std::string joined(const std::vector<std::string>& keys) {
 // Returns the key that the user probably meant by the unknown `key`, or an empty string if there is
 // no suggestion. For example, it returns `policy.masters` for a top-level `masters`, and
 // `instances` for `replicas`.
-std::string key_meant(const Descriptor& type, const std::string& key) {
+std::string suggested_key(const Descriptor& type, const std::string& key) {
   for (int i = 0; i < type.field_count(); ++i) {
     const FieldDescriptor& part = *type.field(i);
     const auto& others = rule_of(part).elsewhere();
@@ -64,7 +64,7 @@ class MessageReader {
       const FieldDescriptor& field = *type.FindFieldByName(scalar);
       places_.set(message, scalar, node.place);
       read_scalar(node, message, field, name, findings_);
-      read_absent(nullptr, message, name);
+      apply_defaults(nullptr, message, name);
       return;
     }
     if (node.kind != YamlNode::Kind::Map) {
@@ -81,12 +81,12 @@ class MessageReader {
       read_field(entry.value, message, *field);
       if (findings_.any()) return;
     }
-    read_absent(&node, message, name);
+    apply_defaults(&node, message, name);
   }
 
  private:
   void refuse_key(const YamlEntry& entry, const Descriptor& type, const std::string& name) {
-    const std::string elsewhere = key_meant(type, entry.key);
+    const std::string elsewhere = suggested_key(type, entry.key);
     findings_.refuse(entry.place,
                      "unknown key " + quote_input(entry.key) + " in " + name +
                          (elsewhere.empty() ? known_names(entry.key, keys_of(type), "no key")
@@ -96,7 +96,7 @@ class MessageReader {
   void read_field(const YamlNode& node, Message& message, const FieldDescriptor& field) {
     places_.set(message, key_of(field), node.place);
     if (node.kind == YamlNode::Kind::Null) {
-      read_nothing(node, message, field);
+      read_empty_value(node, message, field);
     } else if (!node.text.empty() && node.text == rule_of(field).word()) {
       places_.set(message, key_of(field) + ": " + node.text, node.place);
     } else if (rule_of(field).keyed()) {
@@ -112,7 +112,7 @@ class MessageReader {
 
   // Handles a key that has no value. A list or a map then counts as empty, because the user may
   // have commented out all of its content.
-  void read_nothing(const YamlNode& node, Message& message, const FieldDescriptor& field) {
+  void read_empty_value(const YamlNode& node, Message& message, const FieldDescriptor& field) {
     const bool list = field.is_repeated();
     const bool map = field.message_type() != nullptr || rule_of(field).form() == scenario::JSON;
     if (rule_of(field).empty_differs()) {
@@ -175,7 +175,7 @@ class MessageReader {
 
   // Sets the defaults of the fields that the file does not set, and reports missing required
   // fields. `node` is the message's YAML map, or null if the message was written as a scalar.
-  void read_absent(const YamlNode* node, Message& message, const std::string& name) {
+  void apply_defaults(const YamlNode* node, Message& message, const std::string& name) {
     const Descriptor& type = *message.GetDescriptor();
     for (int i = 0; i < type.field_count() && !findings_.any(); ++i) {
       const FieldDescriptor& field = *type.field(i);

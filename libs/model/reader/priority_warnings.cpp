@@ -21,11 +21,11 @@ bool may_demand(const FrameworkSpec& framework) {
 }
 
 void warn_of_high_priorities(const scenario::Framework& from, const FrameworkSpec& framework,
-                             const Scenario& made, const Building& building) {
+                             const Scenario& built, const Building& building) {
   const auto look = [&](std::optional<Priority> priority, const google::protobuf::Message& at,
                         const char* field) {
     if (!priority) return;
-    const Priority highest = priorities_of_role(made.policy, framework.role).highest;
+    const Priority highest = priorities_of_role(built.policy, framework.role).highest;
     if (*priority <= highest) return;
     building.findings.warn(building.places.of(at, field),
                            "priority " + std::to_string(*priority) + " is capped at " +
@@ -40,7 +40,7 @@ void warn_of_high_priorities(const scenario::Framework& from, const FrameworkSpe
   if (!framework.trace) return;
   std::optional<Priority> recorded;
   for (const std::uint32_t job : framework.trace->jobs) {
-    recorded = std::max(recorded, made.traces[framework.trace->trace].jobs[job].priority);
+    recorded = std::max(recorded, built.traces[framework.trace->trace].jobs[job].priority);
   }
   look(recorded, from, "trace");
 }
@@ -58,17 +58,17 @@ bool asks_for_too_much(const FrameworkSpec& framework, const PolicySpec& policy)
   });
 }
 
-void warn_of_loan(const scenario::Policy::Quota& quota, const Scenario& made,
+void warn_of_loan(const scenario::Policy::Quota& quota, const Scenario& built,
                   const Building& building) {
   const auto warn = [&](const std::string& what) {
     building.findings.warn(building.places.of(quota, "lend"),
                            "the role " + quote_input(quota.role()) + what);
   };
   bool demanded = false;
-  for (const FrameworkSpec& framework : made.frameworks) {
+  for (const FrameworkSpec& framework : built.frameworks) {
     const bool owner = framework.role == quota.role() || is_ancestor(quota.role(), framework.role);
     if (framework.count == 0 || (!owner && !framework.runs_services())) continue;
-    if (asks_for_too_much(framework, made.policy)) {
+    if (asks_for_too_much(framework, built.policy)) {
       return building.refuse(quota, "lend",
                              "under a limit, the parallel jobs of framework " +
                                  quote_input(framework.name) +
@@ -87,13 +87,13 @@ void warn_of_loan(const scenario::Policy::Quota& quota, const Scenario& made,
 
 }  // namespace
 
-void warn_of_priorities(const scenario::Scenario& from, const Scenario& made,
+void warn_of_priorities(const scenario::Scenario& from, const Scenario& built,
                         const Building& building) {
-  const bool preemption = made.policy.preemption.enabled;
+  const bool preemption = built.policy.preemption.enabled;
   bool asked = false;
-  auto framework = made.frameworks.begin();
+  auto framework = built.frameworks.begin();
   for (const scenario::Framework& given : from.frameworks()) {
-    warn_of_high_priorities(given, *framework, made, building);
+    warn_of_high_priorities(given, *framework, built, building);
     if (preemption && framework->on_demand && !can_preempt(*framework)) {
       asked = true;
       building.findings.warn(
@@ -103,12 +103,12 @@ void warn_of_priorities(const scenario::Scenario& from, const Scenario& made,
     ++framework;
   }
   if (!preemption) return;
-  if (!asked && std::none_of(made.frameworks.begin(), made.frameworks.end(), may_demand)) {
+  if (!asked && std::none_of(built.frameworks.begin(), built.frameworks.end(), may_demand)) {
     building.findings.warn(building.places.of(from.policy(), "preemption"),
                            "no task is preempted, because no framework has offers: on_demand");
   }
   for (const scenario::Policy::Quota& quota : from.policy().quotas()) {
-    if (quota.lend()) warn_of_loan(quota, made, building);
+    if (quota.lend()) warn_of_loan(quota, built, building);
   }
 }
 

@@ -6,9 +6,9 @@
 
 namespace meseta {
 
-// Warns about priorities, loans and preemption that have no effect. `made` must be complete and
+// Warns about priorities, loans and preemption that have no effect. `built` must be complete and
 // valid.
-void warn_of_priorities(const scenario::Scenario& from, const Scenario& made,
+void warn_of_priorities(const scenario::Scenario& from, const Scenario& built,
                         const Building& building);
 
 }  // namespace meseta

@@ -34,66 +34,67 @@ std::vector<GoalSpec> build_goals(const scenario::Scenario& from, const Building
   return goals;
 }
 
-void build_origin(const scenario::Scenario& from, Scenario& made) {
+void build_origin(const scenario::Scenario& from, Scenario& built) {
   constexpr std::array kSystems{"", "kubernetes", "slurm", "mesos"};
-  made.imported_from = kSystems.at(static_cast<std::size_t>(from.imported_from()));
-  made.imported_at = from.imported_at();
-  made.most_allocated = from.most_allocated();
+  built.imported_from = kSystems.at(static_cast<std::size_t>(from.imported_from()));
+  built.imported_at = from.imported_at();
+  built.most_allocated = from.most_allocated();
   for (const scenario::Loss& loss : from.losses()) {
-    made.losses.push_back({loss.what(),
-                           loss.tasks(),
-                           loss.agents(),
-                           static_cast<ImportLoss::Errs>(loss.errs() - scenario::Loss::EITHER),
-                           {loss.rules().begin(), loss.rules().end()},
-                           {loss.roles().begin(), loss.roles().end()},
-                           loss.of_evictions()});
+    built.losses.push_back(
+        {loss.what(),
+         loss.tasks(),
+         loss.agents(),
+         static_cast<ImportLoss::ErrorDirection>(loss.errs() - scenario::Loss::EITHER),
+         {loss.rules().begin(), loss.rules().end()},
+         {loss.roles().begin(), loss.roles().end()},
+         loss.of_evictions()});
   }
 }
 
-void build_detail(const scenario::Scenario& from, const Building& building, Scenario& made) {
+void build_detail(const scenario::Scenario& from, const Building& building, Scenario& built) {
   if (from.detail() != scenario::Scenario::PLACEMENT) return;
-  made.detail = Scenario::Detail::Placement;
-  if (const auto part = needs_full_detail(made)) {
+  built.detail = Scenario::Detail::Placement;
+  if (const auto part = needs_full_detail(built)) {
     building.refuse(from, "detail", "detail is 'placement', but " + *part + "; expected full");
   }
 }
 
 Scenario build(const scenario::Scenario& from, FileReader& files, const Building& building) {
-  Scenario made;
-  made.name = from.name();
-  made.seed = from.seed();
-  made.currency = from.currency();
-  build_origin(from, made);
-  if (from.has_duration()) made.duration = nanoseconds(from.duration());
-  made.network = build_network(from.network(), building);
-  made.costs = build_costs(from.costs(), files, building);
-  made.policy = build_policy(from.policy(), building);
-  if (building.findings.any()) return made;
+  Scenario built;
+  built.name = from.name();
+  built.seed = from.seed();
+  built.currency = from.currency();
+  build_origin(from, built);
+  if (from.has_duration()) built.duration = nanoseconds(from.duration());
+  built.network = build_network(from.network(), building);
+  built.costs = build_costs(from.costs(), files, building);
+  built.policy = build_policy(from.policy(), building);
+  if (building.findings.any()) return built;
 
   std::vector<LoadedTrace> traces = load_traces(from, files, building);
-  if (building.findings.any()) return made;
-  made.cluster = build_cluster(from, traces, building);
-  made.free_places = build_free_places(from, building);
-  made.frameworks = build_frameworks(from, traces, building);
-  if (auto framework = build_services(from, building, made)) {
-    made.frameworks.push_back(*std::move(framework));
+  if (building.findings.any()) return built;
+  built.cluster = build_cluster(from, traces, building);
+  built.free_places = build_free_places(from, building);
+  built.frameworks = build_frameworks(from, traces, building);
+  if (auto framework = build_services(from, building, built)) {
+    built.frameworks.push_back(*std::move(framework));
   }
-  warn_of_resources(from, made, building);
-  warn_of_traces(traces, made, building);
-  made.faults = build_faults(from, made, building);
-  made.external = build_external(from.external(), made, building);
-  made.goals = build_goals(from, building);
-  for (LoadedTrace& trace : traces) made.traces.push_back(std::move(trace.spec));
-  build_rules(from, building, made);
-  if (building.findings.any()) return made;
-  build_slurm(from, building, made);
-  build_detail(from, building, made);
-  add_other_work(made);
-  follow_agents(made);
-  check_use_of_rules(from, made, building);
-  warn_of_priorities(from, made, building);
-  for (const std::string& warning : pinned_jobs(made).warnings) building.findings.warn(warning);
-  return made;
+  warn_of_resources(from, built, building);
+  warn_of_traces(traces, built, building);
+  built.faults = build_faults(from, built, building);
+  built.external = build_external(from.external(), built, building);
+  built.goals = build_goals(from, building);
+  for (LoadedTrace& trace : traces) built.traces.push_back(std::move(trace.spec));
+  build_rules(from, building, built);
+  if (building.findings.any()) return built;
+  build_slurm(from, building, built);
+  build_detail(from, building, built);
+  add_other_work(built);
+  follow_agents(built);
+  check_use_of_rules(from, built, building);
+  warn_of_priorities(from, built, building);
+  for (const std::string& warning : pinned_jobs(built).warnings) building.findings.warn(warning);
+  return built;
 }
 
 // Adds an empty map for each missing section `network`, `costs` and `policy`, so that the fields in
@@ -122,17 +123,17 @@ Result<ScenarioFile> parse_file(std::string_view yaml, std::string_view file_nam
   if (findings.any()) return tl::unexpected(*findings.error());
   const Building building{places, findings};
   const std::vector<std::string> allocators = build_allocators(message.policy(), files, building);
-  ScenarioFile made{.scenario = build(message, files, building),
+  ScenarioFile file{.scenario = build(message, files, building),
                     .compare_with = {allocators.begin() + 1, allocators.end()},
                     .detail_given = places.given(message, "detail")};
   if (findings.any()) return tl::unexpected(*findings.error());
-  made.scenario.policy.allocator = allocators.front();
-  note_older_import(yaml, made.scenario);
-  made.warnings = findings.warnings();
-  return made;
+  file.scenario.policy.allocator = allocators.front();
+  note_older_import(yaml, file.scenario);
+  file.warnings = findings.warnings();
+  return file;
 }
 
-class NotedFiles final : public FileReader {
+class RecordingFileReader final : public FileReader {
  public:
   Result<std::string> read(const std::string& path) override {
     paths_.push_back(path);
@@ -161,7 +162,7 @@ Result<Scenario> parse_scenario(std::string_view yaml, std::string_view file_nam
 
 Result<ScenarioFile> read_scenario_file(const std::string& path,
                                         const std::vector<std::string>& overrides) {
-  NotedFiles files;
+  RecordingFileReader files;
   const auto text = files.read(path);
   TRY(text);
   auto file = parse_file(*text, path, overrides, files);

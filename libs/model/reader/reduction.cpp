@@ -32,7 +32,7 @@ std::string rounded(std::int64_t ns) {
 
 // Returns smaller values to try in place of the number or duration in `node`, with the smallest
 // value first.
-std::vector<std::string> smaller(const YamlNode& node) {
+std::vector<std::string> smaller_values(const YamlNode& node) {
   if (node.quoted) return {};
   if (const auto number = as_number(node.text)) {
     if (*number < 2) return {};
@@ -46,7 +46,7 @@ std::vector<std::string> smaller(const YamlNode& node) {
 class Reducer {
  public:
   Reducer(YamlNode& root, const StillDoes& still_does, const std::function<bool()>& stop)
-      : root_(root), still_does_(still_does), stop_(stop) {}
+      : root_(root), still_reproduces_(still_does), stop_(stop) {}
 
   void run() {
     do {
@@ -64,7 +64,7 @@ class Reducer {
     if (stop_()) return false;
     YamlNode before = node;
     change(node);
-    if (still_does_(root_)) return changed_ = true;
+    if (still_reproduces_(root_)) return changed_ = true;
     node = std::move(before);
     return false;
   }
@@ -98,17 +98,17 @@ class Reducer {
     for (YamlNode& item : node.items) shrink_values(item);
     for (YamlEntry& entry : node.entries) shrink_values(entry.value);
     if (node.kind != YamlNode::Kind::Scalar) return;
-    for (bool made = true; made && !stop_();) {
-      made = false;
-      for (const std::string& text : smaller(node)) {
-        made = try_change(node, [&](YamlNode& changed) { changed.text = text; });
-        if (made) break;
+    for (bool shrunk = true; shrunk && !stop_();) {
+      shrunk = false;
+      for (const std::string& text : smaller_values(node)) {
+        shrunk = try_change(node, [&](YamlNode& changed) { changed.text = text; });
+        if (shrunk) break;
       }
     }
   }
 
   YamlNode& root_;
-  const StillDoes& still_does_;
+  const StillDoes& still_reproduces_;
   const std::function<bool()>& stop_;
   bool changed_ = false;
 };

@@ -31,22 +31,22 @@ Names names_in(const std::string& resources) {
 
 // Returns the candidate that is most similar to `name`, or an empty string. Prefixes, such as `mem`
 // for `memory`, are tried first, because closest() only finds words of a similar length.
-std::string similar(const std::string& name, const std::vector<std::string>& candidates) {
+std::string most_similar(const std::string& name, const std::vector<std::string>& candidates) {
   const auto longer = std::find_if(candidates.begin(), candidates.end(), [&](const auto& other) {
     return name.starts_with(other) || other.starts_with(name);
   });
   return longer != candidates.end() ? *longer : std::string(closest(name, candidates));
 }
 
-std::string question(const std::string& suggestion) {
+std::string suggestion_text(const std::string& suggestion) {
   return suggestion.empty() ? "" : "; did you mean " + quote_input(suggestion) + "?";
 }
 
 class ResourceChecker {
  public:
-  ResourceChecker(const scenario::Scenario& from, const Scenario& made, const Building& building)
+  ResourceChecker(const scenario::Scenario& from, const Scenario& built, const Building& building)
       : from_(from), building_(building) {
-    for (const AgentClass& agents : made.cluster) offered_.merge(names_in(agents.resources));
+    for (const AgentClass& agents : built.cluster) offered_.merge(names_in(agents.resources));
     for (const scenario::Framework& framework : from.frameworks()) {
       for (const auto* const task : tasks_in(framework)) needed_.merge(names_in(task->resources()));
     }
@@ -58,10 +58,10 @@ class ResourceChecker {
     for (const scenario::AgentClass& agents : from_.cluster()) {
       const Names own = names_in(agents.resources());
       for (const std::string& name : own) {
-        const std::string meant = similar(name, standard_names());
+        const std::string meant = most_similar(name, standard_names());
         if (needed_.contains(name) || meant.empty() || own.contains(meant)) continue;
         if (!explained_.insert(meant).second) continue;
-        warn(agents, "no task needs the resource " + quote_input(name) + question(meant));
+        warn(agents, "no task needs the resource " + quote_input(name) + suggestion_text(meant));
       }
     }
   }
@@ -73,7 +73,8 @@ class ResourceChecker {
         for (const std::string& name : names_in(task->resources())) {
           if (offered_.contains(name) || !explained_.insert(name).second) continue;
           warn(*task, "no agent has the resource " + quote_input(name) +
-                          ", so these tasks cannot run" + question(similar(name, offered)));
+                          ", so these tasks cannot run" +
+                          suggestion_text(most_similar(name, offered)));
         }
       }
     }
@@ -103,14 +104,14 @@ class ResourceChecker {
 
 }  // namespace
 
-void warn_of_resources(const scenario::Scenario& from, const Scenario& made,
+void warn_of_resources(const scenario::Scenario& from, const Scenario& built,
                        const Building& building) {
   const bool custom =
-      std::any_of(made.frameworks.begin(), made.frameworks.end(),
+      std::any_of(built.frameworks.begin(), built.frameworks.end(),
                   [](const auto& one) { return !one.service && !one.batch && !one.trace; });
   // The tasks of a framework with a custom policy or with services are not known here.
   if (custom) return;
-  ResourceChecker checker(from, made, building);
+  ResourceChecker checker(from, built, building);
   checker.check_agents();
   checker.check_tasks();
 }

@@ -7,8 +7,8 @@
 namespace meseta {
 
 // Adds one warning for each resource name that is probably misspelled, at its first occurrence. The
-// cluster and frameworks of `made` must already be set.
-void warn_of_resources(const scenario::Scenario& from, const Scenario& made,
+// cluster and frameworks of `built` must already be set.
+void warn_of_resources(const scenario::Scenario& from, const Scenario& built,
                        const Building& building);
 
 }  // namespace meseta

@@ -13,49 +13,49 @@ namespace meseta {
 
 namespace {
 
-bool depends_on_tasks(const Scenario& made) {
+bool depends_on_tasks(const Scenario& built) {
   const auto counts = [](const placement::Rules& one) {
     return !one.affinity.empty() || !one.anti_affinity.empty() || !one.spread.empty() ||
            !one.host_ports.empty();
   };
-  return std::any_of(made.rules.begin(), made.rules.end(), counts) ||
-         std::any_of(made.cluster.begin(), made.cluster.end(),
+  return std::any_of(built.rules.begin(), built.rules.end(), counts) ||
+         std::any_of(built.cluster.begin(), built.cluster.end(),
                      [](const AgentClass& one) { return one.terms.tasks_max.has_value(); });
 }
 
 void check_parallel_jobs(const scenario::Framework& from, const FrameworkSpec& framework,
-                         const Scenario& made, const Building& building) {
+                         const Scenario& built, const Building& building) {
   for (const std::uint32_t index : framework.trace->jobs) {
-    const TraceJob& job = made.traces[framework.trace->trace].jobs[index];
+    const TraceJob& job = built.traces[framework.trace->trace].jobs[index];
     if (job.resources.empty() || unwrap(parse_resources(job.resources)).simple()) continue;
     return building.refuse(
         from, "trace",
         "job " + quote_input(job.name) + " needs " + quote_input(job.resources) +
             ", but parallel jobs have only cpus, mem, disk and cards; expected start: apart");
   }
-  if (!has_rules(made)) return;
-  const JobRunner::Terms terms = job_terms(made, framework);
-  if (terms.on_demand || terms.limits.empty() || !depends_on_tasks(made)) return;
+  if (!has_rules(built)) return;
+  const JobRunner::Terms terms = job_terms(built, framework);
+  if (terms.on_demand || terms.limits.empty() || !depends_on_tasks(built)) return;
   building.findings.warn(
       building.places.of(from, "trace"),
       "with a quota limit, parallel jobs ask for agents without regard to the rules that count "
       "tasks; they still obey these rules, but may wait even though there is free capacity");
 }
 
-void warn_of_shared_sets(const scenario::Scenario& from, const Scenario& made,
+void warn_of_shared_sets(const scenario::Scenario& from, const Scenario& built,
                          const Building& building) {
-  const KindNames names(made);
+  const KindNames names(built);
   std::map<std::uint32_t, std::uint32_t> users;
   for (int i = 0; i < from.frameworks_size(); ++i) {
-    const FrameworkSpec& framework = made.frameworks[static_cast<std::size_t>(i)];
+    const FrameworkSpec& framework = built.frameworks[static_cast<std::size_t>(i)];
     const std::uint32_t kind =
         framework.service ? names.kind(framework, framework.service->task.rules) : 0;
-    if (kind == 0 || !made.rules[kind - 1].every_agent) continue;
+    if (kind == 0 || !built.rules[kind - 1].every_agent) continue;
     users[kind] += framework.count;
     if (users[kind] < 2) continue;
     building.findings.warn(building.places.of(from.frameworks(i), "service"),
                            "several services have the rules " +
-                               quote_input(made.rules[kind - 1].name) +
+                               quote_input(built.rules[kind - 1].name) +
                                " with every_agent, and an agent takes only one such task; expected "
                                "a set of rules for each");
   }
@@ -63,9 +63,9 @@ void warn_of_shared_sets(const scenario::Scenario& from, const Scenario& made,
 
 // Warns about rules whose `per` names a property that no agent has. For example, such an
 // anti-affinity rule forbids nothing.
-void warn_of_unknown_places(const scenario::Scenario& from, const Scenario& made,
+void warn_of_unknown_places(const scenario::Scenario& from, const Scenario& built,
                             const Building& building) {
-  const placement::RuleIndex rule_index = rule_index_of(layout_of({.cluster = made.cluster}));
+  const placement::RuleIndex rule_index = rule_index_of(layout_of({.cluster = built.cluster}));
   std::map<std::string, bool> known;
   const auto check = [&](const auto& rules) {
     for (const auto& rule : rules) {
@@ -90,21 +90,21 @@ void warn_of_unknown_places(const scenario::Scenario& from, const Scenario& made
 
 }  // namespace
 
-void check_use_of_rules(const scenario::Scenario& from, const Scenario& made,
+void check_use_of_rules(const scenario::Scenario& from, const Scenario& built,
                         const Building& building) {
-  const bool any = has_rules(made);
+  const bool any = has_rules(built);
   for (int i = 0; i < from.frameworks_size(); ++i) {
-    const FrameworkSpec& framework = made.frameworks[static_cast<std::size_t>(i)];
+    const FrameworkSpec& framework = built.frameworks[static_cast<std::size_t>(i)];
     if (starts_jobs_whole(framework))
-      check_parallel_jobs(from.frameworks(i), framework, made, building);
+      check_parallel_jobs(from.frameworks(i), framework, built, building);
     if (!any || framework.service || framework.batch || framework.trace) continue;
     building.findings.warn(building.places.of(from.frameworks(i), "policy"),
                            "a policy that creates its own tasks ignores placement rules, and the "
                            "rules of other frameworks do not count its tasks");
   }
-  warn_of_shared_sets(from, made, building);
-  if (made.imported_from.empty() && !made.rules.empty())
-    warn_of_unknown_places(from, made, building);
+  warn_of_shared_sets(from, built, building);
+  if (built.imported_from.empty() && !built.rules.empty())
+    warn_of_unknown_places(from, built, building);
 }
 
 }  // namespace meseta

@@ -6,7 +6,7 @@
 
 namespace meseta {
 
-void check_use_of_rules(const scenario::Scenario& from, const Scenario& made,
+void check_use_of_rules(const scenario::Scenario& from, const Scenario& built,
                         const Building& building);
 
 }  // namespace meseta

@@ -39,7 +39,7 @@ std::string words_of(const EnumDescriptor& type) {
   return type.value_count() == 2 ? words : "one of " + words;
 }
 
-std::string number_in_words(const scenario::Rule& rule) {
+std::string number_description(const scenario::Rule& rule) {
   const bool bounded = !rule.min().empty() && !rule.max().empty();
   const std::string bounds = bounded ? " from " + rule.min() + " to " + rule.max() : "";
   switch (rule.form()) {
@@ -56,7 +56,7 @@ std::string number_in_words(const scenario::Rule& rule) {
   }
 }
 
-std::string text_in_words(scenario::Form form) {
+std::string text_description(scenario::Form form) {
   switch (form) {
     case scenario::NAME:
       return "a name such as rack-1, of at most 63 ASCII letters, digits, '_', '.' and '-'";
@@ -148,14 +148,14 @@ class ScalarReader {
 
  private:
   void refuse() {
-    const std::string advice = advice_on_writing();
+    const std::string advice = format_advice();
     findings_.refuse(node_.place, name_ + " is " + describe(node_) + "; expected " +
                                       (advice.empty() ? expected(field_) : advice));
   }
 
   // Returns advice for a value that is only written in the wrong way, for example without a unit or
   // in quotes. Otherwise returns an empty string.
-  [[nodiscard]] std::string advice_on_writing() const {
+  [[nodiscard]] std::string format_advice() const {
     const std::string& text = node_.text;
     if (node_.kind != YamlNode::Kind::Scalar || text.empty()) return {};
     const scenario::Form form = rule_of(field_).form();
@@ -285,7 +285,7 @@ std::string expected(const FieldDescriptor& field) {
   const scenario::Rule& rule = rule_of(field);
   switch (field.cpp_type()) {
     case FieldDescriptor::CPPTYPE_STRING:
-      return text_in_words(rule.form());
+      return text_description(rule.form());
     case FieldDescriptor::CPPTYPE_ENUM:
       return words_of(*field.enum_type());
     case FieldDescriptor::CPPTYPE_BOOL:
@@ -293,7 +293,7 @@ std::string expected(const FieldDescriptor& field) {
     case FieldDescriptor::CPPTYPE_UINT64:
       return "an integer from 0 to 18446744073709551615";
     default:
-      return number_in_words(rule);
+      return number_description(rule);
   }
 }
 

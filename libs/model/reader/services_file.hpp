@@ -19,14 +19,15 @@ struct ServicesFile {
   std::string name;  // The name of the file in error messages.
   std::string text;
   std::vector<std::string> overrides;  // The `--set` options, each of the form `path=value`.
-  std::string space;  // If it is not empty, this namespace replaces the `namespace` in the file.
+  std::string
+      namespace_name;  // If it is not empty, this namespace replaces the `namespace` in the file.
   // The namespace to use if neither the file nor `space` specifies a namespace.
-  std::string default_space;
+  std::string default_namespace;
   // True if the file is the user's own. It is then subject only to the limits of any scenario, and
   // not to the stricter limits for untrusted input.
   bool trusted = false;
   // True if the file is valid even if it has no services and no jobs.
-  bool listings_suffice = false;
+  bool allows_no_services = false;
 };
 
 [[nodiscard]] Result<services::Stack> parse_stack(const ServicesFile& file);

@@ -64,7 +64,7 @@ struct PriorityLabel {
   const char* expected;
 };
 
-void give_priorities(const TraceSource& source, const PriorityLabel& from, Recording& to) {
+void assign_priorities(const TraceSource& source, const PriorityLabel& from, Recording& to) {
   if (!source.from.priorities()) return;
   for (const TraceLabel& label : to.labels) {
     if (label.field != from.name) continue;
@@ -102,12 +102,12 @@ std::vector<TraceNode> openb_nodes(const TraceSource& source) {
 Recording openb_jobs(const TraceSource& source) {
   const OpenbUse use{.submit = source.from.submit() == scenario::Trace::AT_CREATION,
                      .end = source.from.end() != scenario::Trace::NEVER};
-  Recording made = Recording::with_labels({"qos"});
+  Recording recording = Recording::with_labels({"qos"});
   for (const OpenbPod& pod : parsed_table(source, "pods", read_openb_pod_table, use)) {
-    made.add(job_of(pod), {pod.qos});
+    recording.add(job_of(pod), {pod.qos});
   }
-  give_priorities(source, {"qos", openb_priority, "BE, Burstable, LS or Guaranteed"}, made);
-  return made;
+  assign_priorities(source, {"qos", openb_priority, "BE, Burstable, LS or Guaranteed"}, recording);
+  return recording;
 }
 
 // Removes the jobs for which `is_dropped` returns true, and adds a warning. `which` describes these
@@ -136,36 +136,36 @@ Recording swf_jobs(const TraceSource& source) {
   }
   const SwfProcessor processor{.cpus_milli = source.from.cpus_per_processor(),
                                .mem_mib = source.from.mem_per_processor()};
-  Recording made = Recording::with_labels({"queue", "partition", "user", "group"});
-  made.warnings = std::move(log.warnings);
-  made.jobs.reserve(log.jobs.size());
-  made.processors = log.processors;
+  Recording recording = Recording::with_labels({"queue", "partition", "user", "group"});
+  recording.warnings = std::move(log.warnings);
+  recording.jobs.reserve(log.jobs.size());
+  recording.processors = log.processors;
   std::vector<NamedLink> links;
   for (const SwfJob& job : log.jobs) {
     if (job.preceding > 0)
       links.push_back(
-          {static_cast<std::uint32_t>(made.jobs.size()), std::to_string(job.preceding)});
-    made.add(job_of(job, processor), {std::to_string(job.queue), std::to_string(job.partition),
-                                      std::to_string(job.user), std::to_string(job.group)});
+          {static_cast<std::uint32_t>(recording.jobs.size()), std::to_string(job.preceding)});
+    recording.add(job_of(job, processor), {std::to_string(job.queue), std::to_string(job.partition),
+                                           std::to_string(job.user), std::to_string(job.group)});
   }
   const auto linked =
-      link_by_names(made.jobs, links, source.path_of(source.from.jobs()), made.warnings);
+      link_by_names(recording.jobs, links, source.path_of(source.from.jobs()), recording.warnings);
   if (!linked) source.building.findings.refuse(linked.error());
-  return made;
+  return recording;
 }
 
 Recording listed_jobs(const TraceSource& source) {
   TaskList list = parsed_file(
       source, "jobs", source.from.priorities() ? read_task_list_with_priorities : read_task_list);
-  Recording made = Recording::with_labels({"framework"});
-  made.warnings = std::move(list.warnings);
+  Recording recording = Recording::with_labels({"framework"});
+  recording.warnings = std::move(list.warnings);
   // Move the jobs instead of adding them one by one, because a second list would double the memory
   // for a large trace.
-  made.jobs = std::move(list.jobs);
-  for (std::uint32_t i = 0; i < made.jobs.size(); ++i) {
-    if (!list.frameworks[i].empty()) made.labels[0].jobs[list.frameworks[i]].push_back(i);
+  recording.jobs = std::move(list.jobs);
+  for (std::uint32_t i = 0; i < recording.jobs.size(); ++i) {
+    if (!list.frameworks[i].empty()) recording.labels[0].jobs[list.frameworks[i]].push_back(i);
   }
-  return made;
+  return recording;
 }
 
 Recording batsim_jobs(const TraceSource& source) {
@@ -184,9 +184,10 @@ std::vector<TraceNode> google_nodes(const TraceSource& source) {
 }
 
 Recording google_jobs(const TraceSource& source) {
-  Recording made = parsed_file(source, "jobs", read_google_instances, largest_machine(source.from));
-  give_priorities(source, {"priority", google_priority, "at most 1000000000"}, made);
-  return made;
+  Recording recording =
+      parsed_file(source, "jobs", read_google_instances, largest_machine(source.from));
+  assign_priorities(source, {"priority", google_priority, "at most 1000000000"}, recording);
+  return recording;
 }
 
 Recording azure_jobs(const TraceSource& source) { return parsed_file(source, "jobs", read_azure); }

@@ -10,11 +10,11 @@ namespace meseta {
 
 namespace {
 
-void warn_of_processors(const LoadedTrace& trace, const Scenario& made, const Building& building) {
+void warn_of_processors(const LoadedTrace& trace, const Scenario& built, const Building& building) {
   const std::int64_t each = trace.source->cpus_per_processor();
   if (trace.processors <= 0 || each <= 0) return;
   std::int64_t present = 0;
-  for (const AgentClass& agents : made.cluster) {
+  for (const AgentClass& agents : built.cluster) {
     present +=
         parse_resources(agents.resources).value_or(Resources()).cpus().milli / each * agents.count;
     if (present >= trace.processors) return;
@@ -28,12 +28,12 @@ void warn_of_processors(const LoadedTrace& trace, const Scenario& made, const Bu
                              " processors; jobs that need more: " + std::to_string(wider));
 }
 
-void warn_of_unselected(const LoadedTrace& trace, std::size_t index, const Scenario& made,
+void warn_of_unselected(const LoadedTrace& trace, std::size_t index, const Scenario& built,
                         const Building& building) {
   const std::vector<TraceJob>& jobs = trace.spec.jobs;
   if (!has_links(jobs)) return;
   std::vector<bool> selected(jobs.size());
-  for (const FrameworkSpec& framework : made.frameworks) {
+  for (const FrameworkSpec& framework : built.frameworks) {
     if (!framework.trace || framework.trace->trace != index) continue;
     for (const std::uint32_t job : framework.trace->jobs) selected[job] = true;
   }
@@ -54,12 +54,12 @@ void warn_of_unselected(const LoadedTrace& trace, std::size_t index, const Scena
 
 }  // namespace
 
-void warn_of_traces(const std::vector<LoadedTrace>& traces, const Scenario& made,
+void warn_of_traces(const std::vector<LoadedTrace>& traces, const Scenario& built,
                     const Building& building) {
   if (building.findings.any()) return;
   for (std::size_t i = 0; i < traces.size() && traces[i].stages_of == nullptr; ++i) {
-    warn_of_processors(traces[i], made, building);
-    warn_of_unselected(traces[i], i, made, building);
+    warn_of_processors(traces[i], built, building);
+    warn_of_unselected(traces[i], i, built, building);
   }
 }
 

@@ -9,17 +9,17 @@ namespace {
 Duration size_of_effect(Duration effect) { return std::max(effect, Duration{} - effect); }
 
 AccountTable group_table(const std::string& kind, const std::vector<GroupWaits>& groups) {
-  AccountTable made{
+  AccountTable table{
       .title = "Waits by " + kind,
       .rows = {{kind, "jobs", "recorded mean", "simulated mean", "longest", "waited for a limit"}}};
   for (const GroupWaits& one : groups) {
     const bool compared = one.recorded.count > 0;
-    made.rows.push_back({one.name, with_separators(one.waiting.count),
-                         compared ? to_text(one.recorded.mean) : "-",
-                         to_text((compared ? one.simulated : one.waiting).mean),
-                         to_text(one.waiting.max), with_separators(one.limited)});
+    table.rows.push_back({one.name, with_separators(one.waiting.count),
+                          compared ? to_text(one.recorded.mean) : "-",
+                          to_text((compared ? one.simulated : one.waiting).mean),
+                          to_text(one.waiting.max), with_separators(one.limited)});
   }
-  return made;
+  return table;
 }
 
 void write_group_waits(const char* key, const std::vector<GroupWaits>& groups, JsonWriter& json) {
@@ -45,7 +45,7 @@ void write_group_waits(const char* key, const std::vector<GroupWaits>& groups, J
 
 std::vector<AccountTable> account_tables(const Summary& summary) {
   AccountTable limits{.title = "Limits that held jobs back",
-                      .left = 2,
+                      .text_columns = 2,
                       .rows = {{"limit", "example", "jobs", "mean wait for it"}}};
   for (const LimitWaits& one : summary.limits) {
     limits.rows.push_back(
@@ -63,7 +63,7 @@ std::string replay_sentence(const ReplayError& replay) {
          to_text(replay.error) + ".";
 }
 
-std::string error_of_answer(const ReplayError& replay) {
+std::string replay_error_suffix(const ReplayError& replay) {
   if (replay.jobs == 0) return "";
   const std::string error = " The replay's error is " + to_text(replay.error);
   if (replay.recorded <= Duration{}) return error + "; the recorded jobs did not wait.";

@@ -12,7 +12,8 @@ namespace meseta {
 
 struct AccountTable {
   std::string title;
-  std::size_t left = 1;  // The number of leading columns that hold text and are aligned left.
+  std::size_t text_columns =
+      1;  // The number of leading columns that hold text and are aligned left.
   // The cells of the table. The first row holds the column names.
   std::vector<std::vector<std::string>> rows;
 };
@@ -25,7 +26,7 @@ struct AccountTable {
 // Returns a sentence that states the replay's error, with a leading space so that it can be
 // appended to the headline of a plan's answer. Returns an empty string if the error was not
 // measured.
-[[nodiscard]] std::string error_of_answer(const ReplayError& replay);
+[[nodiscard]] std::string replay_error_suffix(const ReplayError& replay);
 // Returns true if the replay's error is larger than `effect`, a change in the mean wait. Such a
 // change is too small to be trusted.
 [[nodiscard]] bool hides_effect(const ReplayError& replay, Duration effect);

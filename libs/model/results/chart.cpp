@@ -24,7 +24,7 @@ std::string padded(std::string text, std::size_t width) {
   return text;
 }
 
-std::string right(const std::string& text, std::size_t width) {
+std::string right_aligned(const std::string& text, std::size_t width) {
   return text.size() < width ? std::string(width - text.size(), ' ') + text : text;
 }
 
@@ -49,7 +49,7 @@ std::vector<std::int64_t> resampled(const ChartSeries& series, std::size_t colum
 
 // Returns the height of the bar for `value`, on a scale where `top` is `steps` high. A step is an
 // eighth of a character, or half a character in ASCII. A positive value gets at least one step.
-std::int64_t steps_of(std::int64_t value, std::int64_t top, std::int64_t steps) {
+std::int64_t bar_height(std::int64_t value, std::int64_t top, std::int64_t steps) {
   if (value <= 0 || top <= 0) return 0;
   const auto scaled = static_cast<std::int64_t>((Int128{value} * steps + top / 2) / top);
   return std::clamp<std::int64_t>(scaled, 1, steps);
@@ -66,10 +66,10 @@ std::string levels(const ChartSeries& series, const std::vector<std::int64_t>& d
   for (std::int64_t row = rows - 1; row >= 0; --row) {
     const bool first = row == rows - 1;
     text += padded(first ? series.label : "", kLabelWidth);
-    text += right(first ? series.top_label : "", kTopWidth) + " |";
+    text += right_aligned(first ? series.top_label : "", kTopWidth) + " |";
     std::string line;
     for (const std::int64_t value : drawn) {
-      const std::int64_t above = steps_of(value, top, rows * kPerRow) - row * kPerRow;
+      const std::int64_t above = bar_height(value, top, rows * kPerRow) - row * kPerRow;
       line += blocks[static_cast<std::size_t>(std::clamp<std::int64_t>(above, 0, kPerRow))];
     }
     line.erase(line.find_last_not_of(' ') + 1);
@@ -105,7 +105,7 @@ std::string chart(const std::vector<ChartSeries>& series, const ChartOptions& op
   }
   const std::string end = to_text(options.span);
   text += std::string(kMargin, ' ') + "0";
-  text += right(end, columns - 1) + "\n";
+  text += right_aligned(end, columns - 1) + "\n";
   return text;
 }
 

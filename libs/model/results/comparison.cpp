@@ -104,7 +104,7 @@ std::string comparison_text(std::span<const ComparedRun> runs) {
   rows.add("digest", [](Of run) { return run.digest.hex().substr(0, kDigestDigits); });
 
   std::string text = first.scenario + ", seed " + std::to_string(first.seed) + ", backend " +
-                     first.backend + "\n" + doubts_text(first.losses) + "\n" + rows.text();
+                     first.backend + "\n" + caveats_text(first.losses) + "\n" + rows.text();
   if (first.money.unpriced_agents > 0) text += "\n" + unpriced_note(first.money) + "\n";
   for (const ComparedRun& run : runs) {
     for (const std::string& what : run.summary.violations)

@@ -55,8 +55,8 @@ class Tokens {
   std::size_t at_ = 0;
 };
 
-std::string meant(std::string_view word, std::span<const std::string> candidates,
-                  const std::string& otherwise) {
+std::string suggestion_for(std::string_view word, std::span<const std::string> candidates,
+                           const std::string& otherwise) {
   const std::string_view near = closest(word, candidates);
   return near.empty() ? otherwise : "did you mean '" + std::string(near) + "'?";
 }
@@ -127,9 +127,10 @@ std::optional<GoalProblem> problem_with(const Token& framework,
   if (std::find(frameworks.begin(), frameworks.end(), framework.text) != frameworks.end()) {
     return std::nullopt;
   }
-  return GoalProblem{framework.offset,
-                     "there is no framework " + quote_input(framework.text) + "; " +
-                         meant(framework.text, frameworks, "expected a framework of the scenario")};
+  return GoalProblem{
+      framework.offset,
+      "there is no framework " + quote_input(framework.text) + "; " +
+          suggestion_for(framework.text, frameworks, "expected a framework of the scenario")};
 }
 
 // Parses the optional `for`, `from` and `to` clauses that follow a goal's value. They must appear
@@ -165,7 +166,7 @@ tl::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
 
 // Returns true if the figure at `path` can be measured for a period given with `from` and `to`, and
 // not only for the whole run.
-bool known_of_parts(std::string_view path) {
+bool supports_period(std::string_view path) {
   if (path == "tasks.running_max") return false;
   const auto begins = [path](std::string_view group) { return path.starts_with(group); };
   constexpr std::array<std::string_view, 5> kGroups{"tasks.", "launch_latency.", "waiting.",
@@ -177,7 +178,7 @@ bool known_of_parts(std::string_view path) {
 }
 
 // Returns a message that explains why the run has no measurement for the goal's path.
-std::string why_absent(const Goal& goal, const Outage& outage) {
+std::string unmeasured_reason(const Goal& goal, const Outage& outage) {
   if (is_external(goal)) return "no external framework runs here";
   if (is_about_outages(goal) && outage.wanted_unknown) {
     return "a service has `instances: all`, so its desired instance count varies; name another "
@@ -247,10 +248,11 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
     const std::string example = !of_framework && path.text.starts_with(kExternalGroup)
                                     ? "external.tasks.running"
                                     : "tasks.lost";
-    return problem(path, what + quote_input(path.text) + "; " +
-                             meant(path.text, paths_of(known), "expected one such as " + example));
+    return problem(
+        path, what + quote_input(path.text) + "; " +
+                  suggestion_for(path.text, paths_of(known), "expected one such as " + example));
   }
-  if (goal->partial() && !known_of_parts(path.text)) {
+  if (goal->partial() && !supports_period(path.text)) {
     return problem(path, quote_input(path.text) +
                              " is known only for the whole run; expected no 'from' and no 'to'");
   }
@@ -327,7 +329,7 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
               service.name + " has `instances: all`, and not all of them run"};
   }
   GoalResult result = compare(goal, *measure);
-  if (!measure->present) result.why_unmeasured = why_absent(goal, outage);
+  if (!measure->present) result.why_unmeasured = unmeasured_reason(goal, outage);
   return result;
 }
 

@@ -9,15 +9,18 @@ namespace meseta {
 namespace {
 
 std::string common_direction(std::span<const LossSummary> losses) {
-  const auto agrees = [&](const LossSummary& loss) { return loss.errs == losses.front().errs; };
-  return std::all_of(losses.begin(), losses.end(), agrees) ? losses.front().errs : "either";
+  const auto agrees = [&](const LossSummary& loss) {
+    return loss.error_direction == losses.front().error_direction;
+  };
+  return std::all_of(losses.begin(), losses.end(), agrees) ? losses.front().error_direction
+                                                           : "either";
 }
 
 std::string line_of_loss(const LossSummary& loss, bool with_direction) {
   std::string about;
   if (loss.tasks > 0) about += ", " + counted(loss.tasks, "task");
   if (loss.agents > 0) about += ", " + counted(loss.agents, "agent");
-  if (with_direction) about += ", too " + loss.errs;
+  if (with_direction) about += ", too " + loss.error_direction;
   std::string line = loss.what + (about.empty() ? "" : " (" + about.substr(2) + ")");
   std::replace_if(
       line.begin(), line.end(), [](unsigned char c) { return c < ' '; }, ' ');
@@ -26,7 +29,7 @@ std::string line_of_loss(const LossSummary& loss, bool with_direction) {
 
 }  // namespace
 
-std::vector<std::string> doubts_of(std::span<const LossSummary> losses) {
+std::vector<std::string> caveats_of(std::span<const LossSummary> losses) {
   if (losses.empty()) return {};
   const std::string errs = common_direction(losses);
   std::vector<std::string> lines{
@@ -34,18 +37,19 @@ std::vector<std::string> doubts_of(std::span<const LossSummary> losses) {
                          "less free capacity."
                        : "This may be too " + errs + ": the real cluster may have " +
                              (errs == "optimistic" ? "less" : "more") + " free capacity."};
-  for (const LossSummary& loss : losses) lines.push_back(line_of_loss(loss, loss.errs != errs));
+  for (const LossSummary& loss : losses)
+    lines.push_back(line_of_loss(loss, loss.error_direction != errs));
   return lines;
 }
 
-std::string doubts_text(std::span<const LossSummary> losses) {
+std::string caveats_text(std::span<const LossSummary> losses) {
   std::string text;
-  for (const std::string& line : doubts_of(losses))
+  for (const std::string& line : caveats_of(losses))
     text += (text.empty() ? "\n" : "  - ") + line + "\n";
   return text;
 }
 
-std::string doubt_of_answer(std::span<const LossSummary> losses) {
+std::string caveat_suffix(std::span<const LossSummary> losses) {
   if (losses.empty()) return "";
   const std::string errs = common_direction(losses);
   return " Some facts are left out, so this may be " +
@@ -61,7 +65,7 @@ void write_losses(JsonWriter& json, std::span<const LossSummary> losses) {
     json.key("what").text(loss.what);
     json.key("tasks").number(loss.tasks);
     json.key("agents").number(loss.agents);
-    json.key("errs").text(loss.errs);
+    json.key("errs").text(loss.error_direction);
     json.close();
   }
   json.close();

@@ -58,11 +58,11 @@ std::vector<NamedMeasure> money_measures(const Money& money) {
 }
 
 std::vector<std::vector<std::string>> money_rows(const Money& money, std::size_t roles_max) {
-  std::vector<Money::OfRole> payers = money.roles;
+  std::vector<Money::RoleCost> payers = money.roles;
   std::stable_sort(payers.begin(), payers.end(),
                    [](const auto& a, const auto& b) { return a.total > b.total; });
   if (payers.size() > roles_max) {
-    Money::OfRole others{"(" + counted(payers.size() - roles_max, "other") + ")"};
+    Money::RoleCost others{"(" + counted(payers.size() - roles_max, "other") + ")"};
     for (; payers.size() > roles_max; payers.pop_back()) others.total += payers.back().total;
     payers.push_back(others);
   }

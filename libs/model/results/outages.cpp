@@ -28,7 +28,7 @@ void Outages::add_service(std::uint32_t instances, Time start) {
                        .instances = std::vector<Instance>(instances, Instance{.since = start}),
                        .missing = instances,
                        .missing_since = start,
-                       .began = Int128{start.ns} * instances});
+                       .start_sum_ns = Int128{start.ns} * instances});
 }
 
 void Outages::up(std::size_t service, std::uint32_t instance, Time now) {
@@ -37,11 +37,11 @@ void Outages::up(std::size_t service, std::uint32_t instance, Time now) {
   if (++back.tasks > 1) return;
   // An instance may start to run before the start time of its service.
   const Time until = std::max(now, back.since);
-  of.ended += (until - back.since).ns;
-  of.began -= back.since.ns;
+  of.ended_total_ns += (until - back.since).ns;
+  of.start_sum_ns -= back.since.ns;
   of.longest = std::max(of.longest, until - back.since);
-  of.back = std::max(of.back, until);
-  if (--of.missing == 0) of.recovery = std::max(of.recovery, of.back - of.missing_since);
+  of.last_recovered = std::max(of.last_recovered, until);
+  if (--of.missing == 0) of.recovery = std::max(of.recovery, of.last_recovered - of.missing_since);
 }
 
 void Outages::down(std::size_t service, std::uint32_t instance, Time now) {
@@ -50,13 +50,13 @@ void Outages::down(std::size_t service, std::uint32_t instance, Time now) {
   CHECK(gone.tasks > 0);
   if (--gone.tasks > 0) return;
   gone.since = std::max(now, of.start);
-  of.began += gone.since.ns;
+  of.start_sum_ns += gone.since.ns;
   if (of.missing++ == 0) of.missing_since = gone.since;
 }
 
 Int128 Outages::missing(std::size_t service, Time now) const {
   const Service& of = services_[service];
-  return of.ended + std::max<Int128>(Int128{now.ns} * of.missing - of.began, 0);
+  return of.ended_total_ns + std::max<Int128>(Int128{now.ns} * of.missing - of.start_sum_ns, 0);
 }
 
 Outage Outages::of(std::size_t service, Time end) const {
@@ -76,12 +76,12 @@ Outage Outages::of(std::size_t service, Time end) const {
   return outage;
 }
 
-Headcount::Course Headcount::until(Time end) const {
+Headcount::Figures Headcount::figures_until(Time end) const {
   std::vector<Step> steps = steps_;
   std::erase_if(steps, [&](const Step& step) { return step.at > end; });
   std::ranges::stable_sort(steps, {}, &Step::at);
   steps.push_back({.at = end});
-  Course course;
+  Figures course;
   Outage& outage = course.outage;
   std::int64_t wanted = 0;
   std::int64_t running = 0;

@@ -53,9 +53,9 @@ class Outages {
     std::vector<Instance> instances;
     std::uint32_t missing = 0;  // The number of instances without a running task.
     Time missing_since;         // The time at which `missing` last rose above 0.
-    Time back;                  // The latest time at which an instance's outage ended.
-    Int128 ended = 0;           // The total length of all outages that have ended, in nanoseconds.
-    Int128 began = 0;  // The sum of the start times of all ongoing outages, in nanoseconds.
+    Time last_recovered;        // The latest time at which an instance's outage ended.
+    Int128 ended_total_ns = 0;  // The total length of all outages that have ended, in nanoseconds.
+    Int128 start_sum_ns = 0;  // The sum of the start times of all ongoing outages, in nanoseconds.
     Duration longest;
     Duration recovery;
   };
@@ -68,7 +68,7 @@ class Outages {
 // at another time.
 class Headcount {
  public:
-  struct Course {
+  struct Figures {
     Outage outage;
     // The number of wanted instances at the end. `running` also refers to the end.
     std::uint64_t wanted = 0;
@@ -78,16 +78,16 @@ class Headcount {
     std::uint64_t most = 0;
   };
 
-  // Records that `instances` instances are wanted from the time `from` on. The calls of want(),
-  // up() and down() need not be ordered by time.
-  void want(Time from, std::uint32_t instances) {
+  // Records that `instances` instances are wanted from the time `from` on. The calls of
+  // set_wanted(), up() and down() need not be ordered by time.
+  void set_wanted(Time from, std::uint32_t instances) {
     steps_.push_back({.at = from, .wanted = instances});
   }
   void up(Time at) { steps_.push_back({.at = at, .running = 1}); }
   void down(Time at) { steps_.push_back({.at = at, .running = -1}); }
 
   // Returns the figures for the period from the earliest recorded time until `end`.
-  [[nodiscard]] Course until(Time end) const;
+  [[nodiscard]] Figures figures_until(Time end) const;
 
  private:
   struct Step {

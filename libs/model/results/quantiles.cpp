@@ -39,7 +39,7 @@ static_assert(middle_of(index_of(4099)) == 4098);
 
 }  // namespace
 
-void Quantiles::count_in(std::uint64_t value) { ++buckets_[index_of(value)]; }
+void Quantiles::add_to_histogram(std::uint64_t value) { ++buckets_[index_of(value)]; }
 
 void Quantiles::add(Duration sample) {
   CHECK(sample >= Duration{});
@@ -53,10 +53,10 @@ void Quantiles::add(Duration sample) {
   }
   if (buckets_.empty()) {
     buckets_.resize(kBuckets);
-    for (const std::int64_t kept : exact_) count_in(static_cast<std::uint64_t>(kept));
+    for (const std::int64_t kept : exact_) add_to_histogram(static_cast<std::uint64_t>(kept));
     discard(exact_);
   }
-  count_in(static_cast<std::uint64_t>(sample.ns));
+  add_to_histogram(static_cast<std::uint64_t>(sample.ns));
 }
 
 void Quantiles::add(Duration sample, std::uint32_t times) {

@@ -56,7 +56,7 @@ class Quantiles {
   [[nodiscard]] Spread spread();
 
  private:
-  void count_in(std::uint64_t value);
+  void add_to_histogram(std::uint64_t value);
   void drop_joined();
 
   // All samples, in nanoseconds. Empty once the histogram is in use.

@@ -13,11 +13,11 @@ namespace {
 
 template <class Field>
 ChartSeries line(std::span<const RunPoint> points, const char* label, Field field) {
-  ChartSeries made{.label = label};
+  ChartSeries series{.label = label};
   for (const RunPoint& point : points) {
-    made.values.push_back(static_cast<std::int64_t>(point.*field));
+    series.values.push_back(static_cast<std::int64_t>(point.*field));
   }
-  return made;
+  return series;
 }
 
 }  // namespace
@@ -43,10 +43,10 @@ std::string run_chart(std::span<const RunPoint> points, const Capacity& capacity
   std::vector<ChartSeries> drawn;
   const auto used = [&](const char* label, std::int64_t RunPoint::*field, std::int64_t all) {
     if (all == 0) return;
-    ChartSeries made = line(points, label, field);
-    made.top = all;
-    made.top_label = "100 %";
-    drawn.push_back(std::move(made));
+    ChartSeries series = line(points, label, field);
+    series.top = all;
+    series.top_label = "100 %";
+    drawn.push_back(std::move(series));
   };
   used("cpus", &RunPoint::cpus_milli, capacity.cpus_milli);
   used("mem", &RunPoint::mem_milli, capacity.mem_milli);

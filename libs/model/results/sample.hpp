@@ -28,7 +28,7 @@ class Sample {
   // Returns how many halvings of the sample the next element survives, counted from the creation of
   // the sample.
   [[nodiscard]] std::size_t halvings_of_next() const {
-    return static_cast<std::size_t>(std::countr_zero(lot_of(seen_)));
+    return static_cast<std::size_t>(std::countr_zero(hash_of(seen_)));
   }
   void skip() { ++seen_; }
   void add(T element) {
@@ -46,12 +46,12 @@ class Sample {
   [[nodiscard]] const std::vector<std::pair<std::uint64_t, T>>& kept() const { return kept_; }
 
  private:
-  [[nodiscard]] static std::uint64_t lot_of(std::uint64_t position) {
+  [[nodiscard]] static std::uint64_t hash_of(std::uint64_t position) {
     constexpr Site kSample{"report.sample"};
     return Choices(0).choose(kSample, position, 0);
   }
   [[nodiscard]] bool keeps(std::uint64_t position) const {
-    return (lot_of(position) & dropped_bits_) == 0;
+    return (hash_of(position) & dropped_bits_) == 0;
   }
 
   std::size_t elements_max_;

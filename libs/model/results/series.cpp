@@ -4,7 +4,7 @@ namespace meseta {
 
 namespace {
 
-void raise(Point& point, const Point& by) {
+void merge_peaks(Point& point, const Point& by) {
   point.running_max = std::max(point.running_max, by.running_max);
   point.pending_max = std::max(point.pending_max, by.pending_max);
 }
@@ -26,7 +26,7 @@ void Series::add(Point point) {
   if (points_.size() == kPointsMax) {
     const Point dropped = points_.back();
     for (std::size_t i = 1; 2 * i < points_.size(); ++i) {
-      raise(points_[2 * i], points_[2 * i - 1]);
+      merge_peaks(points_[2 * i], points_[2 * i - 1]);
       points_[i] = points_[2 * i];
     }
     points_.resize(kPointsMax / 2);

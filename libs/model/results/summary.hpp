@@ -143,11 +143,11 @@ struct GoalResult {
 // The cost of the agents, in millionths of the currency. The costs in `roles` and `idle` add up to
 // `total`.
 struct Money {
-  struct OfRole {
+  struct RoleCost {
     std::string role;
     Int128 total = 0;
 
-    friend bool operator==(const OfRole&, const OfRole&) = default;
+    friend bool operator==(const RoleCost&, const RoleCost&) = default;
   };
 
   bool priced = false;  // False if the scenario has no prices.
@@ -156,7 +156,7 @@ struct Money {
   Int128 total = 0;  // The cost for the duration of the run.
   Int128 idle = 0;
   std::uint64_t unpriced_agents = 0;
-  std::vector<OfRole> roles;
+  std::vector<RoleCost> roles;
   std::vector<std::string> unpriced_classes;
 
   friend bool operator==(const Money&, const Money&) = default;
@@ -228,7 +228,7 @@ struct LossSummary {
   std::string what;
   std::uint64_t tasks = 0;
   std::uint64_t agents = 0;
-  std::string errs;
+  std::string error_direction;
 
   friend bool operator==(const LossSummary&, const LossSummary&) = default;
 };

@@ -68,7 +68,7 @@ std::string heading(const Summary& summary, std::string_view date, const SystemN
   }
   text += ", " + bytes_text(summary.peak_rss_bytes) + " of memory\n";
   if (!date.empty()) text += "The data are from " + std::string(date) + ".\n";
-  return text + doubts_text(summary.losses) + "\n";
+  return text + caveats_text(summary.losses) + "\n";
 }
 
 std::string never_placed(const TaskCounts& tasks, const SystemNouns& nouns) {
@@ -375,7 +375,7 @@ std::string summary_text(const Summary& summary, const TextOptions& options) {
     const std::size_t more =
         one.rows.size() - 1 - std::min(one.rows.size() - 1, options.frameworks_max);
     one.rows.resize(one.rows.size() - more);
-    text += table(one.rows, one.left, 2) +
+    text += table(one.rows, one.text_columns, 2) +
             (more > 0 ? "  and " + with_separators(more) + " more\n\n" : "\n");
   }
   text += frameworks(summary, nouns, options.frameworks_max);

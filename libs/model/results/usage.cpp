@@ -111,7 +111,7 @@ std::uint64_t Usage::running(FrameworkId id) const {
 
 std::uint64_t Usage::running_max(FrameworkId id) const {
   const Framework* const framework = find(id);
-  return framework == nullptr ? 0 : framework->running.most;
+  return framework == nullptr ? 0 : framework->running.peak;
 }
 
 Usage::Amounts Usage::held(FrameworkId id) const {

@@ -57,7 +57,7 @@ class Usage {
   [[nodiscard]] const Amounts& held() const { return all_.held; }
   // Returns the number of running tasks.
   [[nodiscard]] std::uint64_t running() const { return running_.now; }
-  [[nodiscard]] std::uint64_t running_max() const { return running_.most; }
+  [[nodiscard]] std::uint64_t running_max() const { return running_.peak; }
   [[nodiscard]] Integrals integrals(Time now) const { return sums(all_, now); }
 
   // The next four functions return the figures of one framework. They return zero if the framework
@@ -80,9 +80,9 @@ class Usage {
   };
   struct Count {
     std::uint64_t now = 0;
-    std::uint64_t most = 0;  // The highest value that `now` has reached.
+    std::uint64_t peak = 0;  // The highest value that `now` has reached.
 
-    void grow(std::uint32_t tasks) { most = std::max(most, now += tasks); }
+    void grow(std::uint32_t tasks) { peak = std::max(peak, now += tasks); }
   };
   struct Framework {
     Account account;

@@ -93,7 +93,7 @@ struct ExternalFault {
   // The fault to inject for Kind::OfCluster. Its fields `at` and `heal` are ignored.
   FaultSpec cluster;
   // If true, the fault in `cluster` targets the agent of the framework's most recent task.
-  bool of_its_agent = false;
+  bool targets_framework_agent = false;
 
   friend bool operator==(const ExternalFault&, const ExternalFault&) = default;
 };
@@ -106,7 +106,7 @@ struct ExternalSpec {
   bool real_addresses = false;
   bool real_executors = false;
   // The number of tasks that should be running at all times, or 0 if it is unknown.
-  std::uint32_t wants = 0;
+  std::uint32_t wanted_tasks = 0;
 
   friend bool operator==(const ExternalSpec&, const ExternalSpec&) = default;
 };

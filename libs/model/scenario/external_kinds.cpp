@@ -66,9 +66,9 @@ std::string as_ordinal(std::uint32_t number) {
   return std::to_string(number) + kEndings[regular ? 0 : number % 10];
 }
 
-std::string target_in_words(const ExternalFault& fault) {
+std::string target_description(const ExternalFault& fault) {
   const FaultSpec& spec = fault.cluster;
-  if (fault.of_its_agent) return "its agent";
+  if (fault.targets_framework_agent) return "its agent";
   if (!spec.domain.empty()) return "domain " + spec.domain;
   if (!spec.framework.empty()) return "framework " + spec.framework;
   if (spec.master == FaultSpec::kLeader) return "the leader";
@@ -113,7 +113,7 @@ std::string describe_fault(const ExternalFault& fault) {
   std::string words(kind_name(fault));
   if (fault.kind == ExternalFault::Kind::OfCluster) {
     const std::string size = print_fault_size(fault_kind(fault.cluster.kind), fault.cluster.size);
-    words += (size.empty() ? "" : " (" + size + ")") + " of " + target_in_words(fault);
+    words += (size.empty() ? "" : " (" + size + ")") + " of " + target_description(fault);
   }
   if (fault.heal) words += " for " + print_duration(fault.heal->ns);
   const FaultTrigger& trigger = fault.trigger;

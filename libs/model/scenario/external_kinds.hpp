@@ -16,16 +16,17 @@ namespace meseta {
 struct ExternalKind {
   ExternalFault::Kind kind;
   std::string_view name;
-  std::string_view does;     // A description of the fault's effect, in full sentences.
-  std::string_view lasting;  // A description of the effect when the fault has a duration.
-  std::uint32_t triggers;    // The allowed triggers, as one bit for each FaultTrigger::On.
+  std::string_view effect;          // A description of the fault's effect, in full sentences.
+  std::string_view lasting_effect;  // A description of the effect when the fault has a duration.
+  std::uint32_t triggers;           // The allowed triggers, as one bit for each FaultTrigger::On.
 
-  [[nodiscard]] bool follows(FaultTrigger::On on) const {
+  [[nodiscard]] bool allows_trigger(FaultTrigger::On on) const {
     return (triggers >> static_cast<unsigned>(on) & 1U) != 0;
   }
 };
 
-// The value of a fault's `agents` key in a scenario file that sets ExternalFault::of_its_agent.
+// The value of a fault's `agents` key in a scenario file that sets
+// ExternalFault::targets_framework_agent.
 inline constexpr std::string_view kItsAgent = "its";
 
 // Returns the descriptions of all kinds in the order of ExternalFault::Kind. OfCluster, which

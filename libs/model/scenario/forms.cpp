@@ -8,16 +8,16 @@ namespace {
 
 constexpr std::size_t kNameMax = 63;
 
-bool digit(char c) { return '0' <= c && c <= '9'; }
-bool letter(char c) { return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z'); }
+bool is_ascii_digit(char c) { return '0' <= c && c <= '9'; }
+bool is_ascii_letter(char c) { return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z'); }
 
 }  // namespace
 
 bool is_name(std::string_view text) {
   if (text.empty() || text.size() > kNameMax) return false;
-  if (!letter(text[0]) && !digit(text[0])) return false;
+  if (!is_ascii_letter(text[0]) && !is_ascii_digit(text[0])) return false;
   return std::all_of(text.begin(), text.end(), [](char c) {
-    return letter(c) || digit(c) || c == '_' || c == '.' || c == '-';
+    return is_ascii_letter(c) || is_ascii_digit(c) || c == '_' || c == '.' || c == '-';
   });
 }
 

@@ -19,7 +19,7 @@ services::GraphWalk walk_jobs(const JobGraph& graph) {
   std::vector<services::GraphEdge> edges;
   for (std::size_t node = 0; node < root; ++node) {
     edges.emplace_back(root, node);
-    for (const std::uint32_t next : graph.nodes[node].followers) edges.emplace_back(node, next);
+    for (const std::uint32_t next : graph.nodes[node].dependents) edges.emplace_back(node, next);
   }
   return services::walk_graph(root + 1, edges, root);
 }
@@ -46,36 +46,36 @@ Result<LongestChain> longest_chain(const JobGraph& graph) {
   std::vector<Duration> starts;
   starts.reserve(graph.nodes.size());
   for (const JobGraph::Node& node : graph.nodes) starts.push_back(node.job->submit);
-  LongestChain made;
+  LongestChain chain;
   std::uint32_t last = kNone;
   for (std::size_t i = walk.finished.size(); i-- > 0;) {
     const auto node = static_cast<std::uint32_t>(walk.finished[i]);
-    if (graph.nodes[node].runs > kChainLengthMax - starts[node]) {
+    if (graph.nodes[node].duration > kChainLengthMax - starts[node]) {
       return refuse(quote_input(graph.nodes[node].job->name) +
                     " would end after more than 100 years; expected a shorter chain");
     }
-    const Duration end = starts[node] + graph.nodes[node].runs;
-    if (end >= made.end) {
-      made.end = end;
+    const Duration end = starts[node] + graph.nodes[node].duration;
+    if (end >= chain.end) {
+      chain.end = end;
       last = node;
     }
-    for (const std::uint32_t next : graph.nodes[node].followers) {
+    for (const std::uint32_t next : graph.nodes[node].dependents) {
       const Duration start = end + graph.nodes[next].job->think;
       if (start < starts[next]) continue;
       starts[next] = start;
       before[next] = node;
     }
   }
-  for (; last != kNone; last = before[last]) made.nodes.push_back(last);
-  std::reverse(made.nodes.begin(), made.nodes.end());
-  return made;
+  for (; last != kNone; last = before[last]) chain.nodes.push_back(last);
+  std::reverse(chain.nodes.begin(), chain.nodes.end());
+  return chain;
 }
 
 Result<LongestChain> longest_chain(std::span<const TraceJob> jobs) {
   JobGraph graph;
   for (const TraceJob& job : jobs) graph.add(job);
   for (std::uint32_t job = 0; job < jobs.size(); ++job) {
-    for (const std::uint32_t other : jobs[job].after) graph.nodes[other].followers.push_back(job);
+    for (const std::uint32_t other : jobs[job].after) graph.nodes[other].dependents.push_back(job);
   }
   return longest_chain(graph);
 }

@@ -15,41 +15,42 @@ namespace meseta {
 
 namespace {
 
-struct AgentRoom {
+struct RemainingCapacity {
   std::array<std::int64_t, 4> left{};  // The remaining cpus, mem, disk and gpus, in thousandths.
   std::int64_t cards = 0;
-  const AgentClass* of = nullptr;
+  const AgentClass* agent_class = nullptr;
 };
 
-Lookup<Text, AgentRoom> rooms_by_name(const std::vector<AgentClass>& cluster) {
-  Lookup<Text, AgentRoom> rooms;
+Lookup<Text, RemainingCapacity> capacities_by_name(const std::vector<AgentClass>& cluster) {
+  Lookup<Text, RemainingCapacity> rooms;
   for (const AgentClass& agents : cluster) {
     const Quantities has = parse_resources(agents.resources).value_or(Resources()).scalars();
-    const AgentRoom room{.left = {has.get(KnownName::Cpus).milli, has.get(KnownName::Mem).milli,
-                                  has.get(KnownName::Disk).milli, has.get(KnownName::Gpus).milli},
-                         .cards = has.get(KnownName::Gpus).milli / 1000,
-                         .of = &agents};
+    const RemainingCapacity capacity{
+        .left = {has.get(KnownName::Cpus).milli, has.get(KnownName::Mem).milli,
+                 has.get(KnownName::Disk).milli, has.get(KnownName::Gpus).milli},
+        .cards = has.get(KnownName::Gpus).milli / 1000,
+        .agent_class = &agents};
     for (std::uint32_t i = 0; i < agents.count; ++i)
-      rooms.insert(Text(agent_name(agents, i)), room);
+      rooms.insert(Text(agent_name(agents, i)), capacity);
   }
   return rooms;
 }
 
-// Subtracts the job's resources from `room` and returns null. If the job cannot start on this
+// Subtracts the job's resources from `capacity` and returns null. If the job cannot start on this
 // agent, returns the reason instead.
-const char* pin_job(const TraceJob& job, AgentRoom& room) {
+const char* pin_job(const TraceJob& job, RemainingCapacity& capacity) {
   if (job.submit > Duration{}) return "they are submitted after the start";
   if (job.cards > 0 && !job.models.empty() &&
-      !std::binary_search(job.models.begin(), job.models.end(), room.of->gpu_model)) {
+      !std::binary_search(job.models.begin(), job.models.end(), capacity.agent_class->gpu_model)) {
     return "it has a different GPU model";
   }
   const std::array<std::int64_t, 4> needs{job.cpus_milli, job.mem_mib * 1000, job.disk_mib * 1000,
                                           std::int64_t{job.cards} * job.card_milli};
-  bool fits = job.cards <= room.cards;
+  bool fits = job.cards <= capacity.cards;
   for (std::size_t i = 0; i < needs.size(); ++i)
-    fits = fits && needs[i] * job.tasks <= room.left[i];
+    fits = fits && needs[i] * job.tasks <= capacity.left[i];
   if (!fits) return "it lacks free capacity";
-  for (std::size_t i = 0; i < needs.size(); ++i) room.left[i] -= needs[i] * job.tasks;
+  for (std::size_t i = 0; i < needs.size(); ++i) capacity.left[i] -= needs[i] * job.tasks;
   return nullptr;
 }
 
@@ -73,9 +74,9 @@ bool names_agents(const TraceSpec& trace) {
 
 PinnedJobs pinned_jobs(const Scenario& scenario) {
   if (std::none_of(scenario.traces.begin(), scenario.traces.end(), names_agents)) return {};
-  Lookup<Text, AgentRoom> rooms = rooms_by_name(scenario.cluster);
+  Lookup<Text, RemainingCapacity> rooms = capacities_by_name(scenario.cluster);
   const std::vector<std::vector<bool>> used = jobs_in_use(scenario);
-  PinnedJobs made;
+  PinnedJobs pinned;
   for (std::size_t of = 0; of < scenario.traces.size(); ++of) {
     const TraceSpec& trace = scenario.traces[of];
     // For each reason for refusal, the number of affected tasks and one example.
@@ -83,24 +84,24 @@ PinnedJobs pinned_jobs(const Scenario& scenario) {
     for (std::size_t i = 0; i < trace.jobs.size(); ++i) {
       const TraceJob& job = trace.jobs[i];
       if (job.agent.empty() || !used[of][i]) continue;
-      AgentRoom* const room = rooms.find(Text(job.agent));
+      RemainingCapacity* const capacity = rooms.find(Text(job.agent));
       const char* const why =
-          room == nullptr ? "the cluster has no such agent" : pin_job(job, *room);
-      made.any = made.any || why == nullptr;
+          capacity == nullptr ? "the cluster has no such agent" : pin_job(job, *capacity);
+      pinned.any = pinned.any || why == nullptr;
       if (why == nullptr) continue;
-      made.refused.emplace(job.name, job.agent);
+      pinned.refused.emplace(job.name, job.agent);
       auto& [tasks, example] = refused[why];
       if (tasks == 0) example = quote_input(job.name) + " on " + quote_input(job.agent);
       tasks += job.tasks;
     }
     for (const auto& [why, cases] : refused) {
-      made.warnings.push_back("trace " + quote_input(trace.name) +
-                              ": in a run, tasks wait instead of starting on their agent, as " +
-                              why + ": " + std::to_string(cases.first) + ", such as " +
-                              cases.second);
+      pinned.warnings.push_back("trace " + quote_input(trace.name) +
+                                ": in a run, tasks wait instead of starting on their agent, as " +
+                                why + ": " + std::to_string(cases.first) + ", such as " +
+                                cases.second);
     }
   }
-  return made;
+  return pinned;
 }
 
 }  // namespace meseta

@@ -77,18 +77,18 @@ struct GoalSpec {
 struct ImportLoss {
   // The direction in which the loss can make an answer wrong. Optimistic means that the real
   // cluster may have less free capacity than the answer says.
-  enum class Errs : std::uint8_t { Either, Optimistic, Pessimistic };
+  enum class ErrorDirection : std::uint8_t { Either, Optimistic, Pessimistic };
 
   std::string what;
   // The number of affected tasks. `agents` is the number of affected agents.
   std::uint64_t tasks = 0;
   std::uint64_t agents = 0;
-  Errs errs = Errs::Either;
+  ErrorDirection error_direction = ErrorDirection::Either;
   // If `rules` or `roles` is not empty, the loss matters only for answers that place a task with
   // one of these rule sets or in one of these roles.
   std::vector<std::string> rules = {};
   std::vector<std::string> roles = {};
-  bool of_evictions = false;  // If true, the loss matters only for answers that evict tasks.
+  bool evictions_only = false;  // If true, the loss matters only for answers that evict tasks.
 
   friend bool operator==(const ImportLoss&, const ImportLoss&) = default;
   template <class Self, class V>
@@ -96,10 +96,10 @@ struct ImportLoss {
     v("what", self.what);
     v("tasks", self.tasks);
     v("agents", self.agents);
-    v("errs", self.errs);
+    v("errs", self.error_direction);
     visit_since(19, v, "rules", self.rules);
     visit_since(19, v, "roles", self.roles);
-    visit_since(19, v, "of_evictions", self.of_evictions);
+    visit_since(19, v, "of_evictions", self.evictions_only);
   }
 };
 

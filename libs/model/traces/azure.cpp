@@ -76,11 +76,11 @@ Result<TraceJob> vm_job(const Csv& csv) {
 Result<Recording> read_azure(std::string_view bytes, std::string_view file) {
   auto csv = Csv::open_by_position(bytes, file, VmTable::kColumns);
   TRY(csv);
-  Recording made = Recording::with_labels({"category", "subscription"});
+  Recording recording = Recording::with_labels({"category", "subscription"});
   // Reserve space for the jobs, because a growing vector needs twice the memory. The bound by file
   // size protects against a file that has many empty rows.
   const auto rows = static_cast<std::size_t>(std::count(bytes.begin(), bytes.end(), '\n'));
-  made.jobs.reserve(std::min(rows + 1, bytes.size() / VmTable::kHashBytes));
+  recording.jobs.reserve(std::min(rows + 1, bytes.size() / VmTable::kHashBytes));
   BadRows bad;
   for (auto more = csv->next(); !more || *more; more = csv->next()) {
     auto job = more ? vm_job(*csv) : tl::unexpected(more.error());
@@ -88,12 +88,13 @@ Result<Recording> read_azure(std::string_view bytes, std::string_view file) {
       bad.add(job.error());
       continue;
     }
-    made.add(*std::move(job), {csv->field(VmTable::Category), csv->field(VmTable::Subscription)});
+    recording.add(*std::move(job),
+                  {csv->field(VmTable::Category), csv->field(VmTable::Subscription)});
   }
-  made.warnings = csv->warnings();
-  TRY(bad.judge(made.jobs.size(), &made.warnings));
-  made.order_by_submission();
-  return made;
+  recording.warnings = csv->warnings();
+  TRY(bad.check_skippable(recording.jobs.size(), &recording.warnings));
+  recording.order_by_submission();
+  return recording;
 }
 
 }  // namespace meseta

@@ -35,18 +35,18 @@ class BatsimReader {
       json_.each_in(jobs, '[', "jobs", [&](const std::string&, std::string_view) { ++count; });
       // Reserve space for the jobs, because a growing vector needs twice the memory. A valid job
       // takes at least 40 bytes of JSON.
-      made_.jobs.reserve(std::min(count, jobs.size() / 40));
+      recording_.jobs.reserve(std::min(count, jobs.size() / 40));
       json_.each_in(jobs, '[', "jobs", [&](const std::string&, std::string_view job) { add(job); });
     }
-    if (made_.jobs.empty()) {
+    if (recording_.jobs.empty()) {
       json_.refuse_at(bytes_,
                       "the workload has no jobs; expected an array 'jobs' with at least one");
     }
     if (json_.error()) return tl::unexpected(*json_.error());
     communicating_.report(file_, "communication time is ignored; profiles with communication",
-                          made_);
-    made_.order_by_submission();
-    return std::move(made_);
+                          recording_);
+    recording_.order_by_submission();
+    return std::move(recording_);
   }
 
  private:
@@ -99,7 +99,7 @@ class BatsimReader {
     }
     job.duration = stopped ? *job.estimate : nanoseconds(static_cast<std::int64_t>(needs));
     if (stopped || run.fails) job.outcome = TraceOutcome::Failed;
-    made_.add(std::move(job), {profile});
+    recording_.add(std::move(job), {profile});
   }
 
   // Returns the running time and outcome of the profile `name`. `user` is the JSON text of the job
@@ -204,7 +204,7 @@ class BatsimReader {
   TraceJson json_;
   std::map<std::string, Profile, std::less<>> profiles_;
   OddJobs communicating_;
-  Recording made_ = Recording::with_labels({"profile"});
+  Recording recording_ = Recording::with_labels({"profile"});
 };
 
 }  // namespace

@@ -18,12 +18,12 @@ class CsvFields {
   explicit CsvFields(const Csv& csv) : csv_(csv) {}
 
   std::int64_t integer(std::size_t column, std::int64_t min, std::int64_t max) {
-    return kept(csv_.integer(column, min, max));
+    return value_or_record_error(csv_.integer(column, min, max));
   }
   TraceNumber decimal(std::size_t column, std::int64_t min, std::int64_t max) {
-    return kept(csv_.decimal(column, min, max));
+    return value_or_record_error(csv_.decimal(column, min, max));
   }
-  std::string name(std::size_t column) { return kept(csv_.name(column)); }
+  std::string name(std::size_t column) { return value_or_record_error(csv_.name(column)); }
   void refuse(std::size_t column, const std::string& message) {
     if (!error_) error_ = csv_.refuse_field(column, message).value();
   }
@@ -31,7 +31,7 @@ class CsvFields {
 
  private:
   template <class T>
-  T kept(Result<T> result) {
+  T value_or_record_error(Result<T> result) {
     if (result) return *std::move(result);
     if (!error_) error_ = std::move(result.error());
     return T{};

@@ -50,10 +50,10 @@ class DayDrawer {
 
   std::vector<DrawnArrival> draw() {
     for (left_milli_ = options_.scale_milli; left_milli_ > 0; left_milli_ -= 1000) {
-      for (at_ = {}; at_ <= length_; ++pass_) add_pass();
+      for (filled_until_ = {}; filled_until_ <= length_; ++pass_) add_pass();
     }
-    std::sort(made_.begin(), made_.end());
-    return std::move(made_);
+    std::sort(arrivals_.begin(), arrivals_.end());
+    return std::move(arrivals_);
   }
 
  private:
@@ -66,7 +66,7 @@ class DayDrawer {
     add_piece(length_ < recorded_ ? any : Duration{}, cut_);
     const Shuffle order(whole, choices_, kDayOrder,
                         choices_.choose(kDayOrder, options_.days_entity, pass_));
-    for (std::uint32_t i = 0; i < whole && at_ <= length_; ++i) {
+    for (std::uint32_t i = 0; i < whole && filled_until_ <= length_; ++i) {
       add_piece(cut_ + days(order.place_of(i)), days(1));
     }
     const Duration tail = cut_ + days(whole);
@@ -81,23 +81,24 @@ class DayDrawer {
   }
 
   void add_piece(Duration from, Duration span) {
-    span = std::min(span, length_ + nanoseconds(1) - at_);
+    span = std::min(span, length_ + nanoseconds(1) - filled_until_);
     const std::uint32_t first = jobs_before(from);
     const std::uint32_t count = jobs_before(from + span) - first;
     const Shuffle part(count, choices_, kDayPart,
-                       choices_.choose(kDayPart, options_.entity, made_.size()));
-    owed_milli_ += count * std::min<std::int64_t>(left_milli_, 1000);
-    for (std::uint32_t i = 0; owed_milli_ >= 1000; ++i, owed_milli_ -= 1000) {
+                       choices_.choose(kDayPart, options_.entity, arrivals_.size()));
+    carry_milli_ += count * std::min<std::int64_t>(left_milli_, 1000);
+    for (std::uint32_t i = 0; carry_milli_ >= 1000; ++i, carry_milli_ -= 1000) {
       const std::uint32_t job = first + (left_milli_ < 1000 ? part.place_of(i) : i);
-      made_.emplace_back(std::min(at_ + times_[job] - from + delay_of(job), length_), job);
+      arrivals_.emplace_back(std::min(filled_until_ + times_[job] - from + delay_of(job), length_),
+                             job);
     }
-    at_ = at_ + span;
+    filled_until_ = filled_until_ + span;
   }
 
   [[nodiscard]] Duration delay_of(std::uint32_t job) const {
     if (left_milli_ == options_.scale_milli || job + 1 == times_.size()) return {};
     const Duration most = std::min(times_[job + 1] - times_[job], kLayerDelayMax);
-    return choices_.between({}, most, kLayerDelay, options_.entity, made_.size());
+    return choices_.between({}, most, kLayerDelay, options_.entity, arrivals_.size());
   }
 
   const WorkloadModel::Options& options_;
@@ -111,10 +112,10 @@ class DayDrawer {
   std::int64_t left_milli_ = 0;
   // The fraction of a job, in thousandths, that is carried over to the next piece. It starts at one
   // half, so that the number of jobs is rounded to the nearest integer.
-  std::int64_t owed_milli_ = 500;
+  std::int64_t carry_milli_ = 500;
   std::uint64_t pass_ = 0;
-  Duration at_;  // The time up to which the current layer has been filled.
-  std::vector<DrawnArrival> made_;
+  Duration filled_until_;  // The time up to which the current layer has been filled.
+  std::vector<DrawnArrival> arrivals_;
 };
 
 }  // namespace

@@ -35,7 +35,7 @@ Duration ranked_duration(const TraceJob& job) { return job.duration.value_or(Dur
 class DurationClasses {
  public:
   DurationClasses(std::span<const TraceJob> jobs, std::vector<std::uint32_t> which)
-      : jobs_(jobs), sorted_(std::move(which)), like_(jobs.size()) {
+      : jobs_(jobs), sorted_(std::move(which)), class_of_(jobs.size()) {
     const auto key = [&](std::uint32_t job) {
       return std::make_tuple(job_size(jobs[job]), ranked_duration(jobs[job]), job);
     };
@@ -50,7 +50,7 @@ class DurationClasses {
         const std::size_t from = first + of * count / classes;
         const auto like =
             std::span(sorted_).subspan(from, first + (of + 1) * count / classes - from);
-        for (const std::uint32_t job : like) like_[job] = like;
+        for (const std::uint32_t job : like) class_of_[job] = like;
       }
     }
   }
@@ -59,7 +59,7 @@ class DurationClasses {
   // `number` is the position of the new job in the workload. The caller sets the submission time.
   [[nodiscard]] TraceJob draw(std::uint32_t recorded, std::uint64_t number, std::uint64_t entity,
                               const Choices& choices) const {
-    const std::span like = like_[recorded];
+    const std::span like = class_of_[recorded];
     const std::size_t rank = choices.below(like.size(), kLikeJob, entity, number);
     TraceJob job = jobs_[like[rank]];
     job.name = jobs_[recorded].name;
@@ -84,22 +84,22 @@ class DurationClasses {
   // The indices of the jobs, sorted by size and then by duration.
   std::vector<std::uint32_t> sorted_;
   // The class of each job, as a range of `sorted_`.
-  std::vector<std::span<const std::uint32_t>> like_;
+  std::vector<std::span<const std::uint32_t>> class_of_;
 };
 
 }  // namespace
 
 std::vector<TraceJob> WorkloadModel::draw_evenly(const Options& options,
                                                  const Choices& choices) const {
-  std::vector<TraceJob> made;
+  std::vector<TraceJob> drawn;
   const DurationClasses initial(jobs_, initial_);
   for (const std::uint32_t job : initial_order(options, choices)) {
-    const std::size_t number = made.size();
-    made.push_back(initial.draw(job, number, options.entity, choices));
-    made.back().name += '+' + std::to_string(number / initial_.size() + 1);
+    const std::size_t number = drawn.size();
+    drawn.push_back(initial.draw(job, number, options.entity, choices));
+    drawn.back().name += '+' + std::to_string(number / initial_.size() + 1);
   }
   const std::vector<std::uint32_t> order = run_order(options, choices);
-  if (order.empty()) return made;
+  if (order.empty()) return drawn;
   std::vector<Duration> gaps;
   Duration last;
   for (const std::uint32_t job : later_) {
@@ -119,12 +119,12 @@ std::vector<TraceJob> WorkloadModel::draw_evenly(const Options& options,
   for (std::size_t i = 0; i < order.size(); ++i) {
     at += gaps[order[i]].ns;
     const Duration even{static_cast<std::int64_t>(at / unit * even_length.ns / (all / unit))};
-    TraceJob job = later.draw(later_[order[i]], made.size(), options.entity, choices);
+    TraceJob job = later.draw(later_[order[i]], drawn.size(), options.entity, choices);
     job.name += '+' + std::to_string(i / later_.size() + 1);
     submit_at(job, start_ + std::min(cycle_.real_time(even), length));
-    made.push_back(std::move(job));
+    drawn.push_back(std::move(job));
   }
-  return made;
+  return drawn;
 }
 
 }  // namespace meseta

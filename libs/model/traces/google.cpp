@@ -97,7 +97,7 @@ std::string_view tier_of(std::int32_t priority) {
 class GoogleInstances {
  public:
   GoogleInstances(std::size_t count, std::int64_t last_micros) : last_micros_(last_micros) {
-    made_.jobs.reserve(count);
+    recording_.jobs.reserve(count);
   }
 
   // Adds the job for one instance. `events` must hold all events of that instance, in order of
@@ -128,16 +128,18 @@ class GoogleInstances {
     if (events[0].type != InstanceEvent::Type::Submit) unsubmitted_.add(job.name);
     set_run(events, job);
     if (!scheduled) job.deadline = time_of(events.back().ends() ? events.back().micros : INT64_MAX);
-    made_.add(std::move(job), {tier_of(priority), priority < 0 ? "" : std::to_string(priority)});
+    recording_.add(std::move(job),
+                   {tier_of(priority), priority < 0 ? "" : std::to_string(priority)});
   }
 
   Recording finish(std::string_view file) {
-    in_alloc_.report(file, "left out: tasks that run in the resources of an alloc instance", made_);
-    sizeless_.report(file, "left out: instances without a resource_request", made_);
+    in_alloc_.report(file, "left out: tasks that run in the resources of an alloc instance",
+                     recording_);
+    sizeless_.report(file, "left out: instances without a resource_request", recording_);
     unsubmitted_.report(file, "events may be missing: instances that do not begin with SUBMIT",
-                        made_);
-    made_.order_by_submission();
-    return std::move(made_);
+                        recording_);
+    recording_.order_by_submission();
+    return std::move(recording_);
   }
 
  private:
@@ -173,7 +175,7 @@ class GoogleInstances {
   }
 
   std::int64_t last_micros_;
-  Recording made_ = Recording::with_labels({"tier", "priority"});
+  Recording recording_ = Recording::with_labels({"tier", "priority"});
   OddJobs in_alloc_;
   OddJobs sizeless_;
   OddJobs unsubmitted_;
@@ -203,8 +205,8 @@ Result<Recording> read_google_instances(std::string_view bytes, std::string_view
   }
   GoogleInstances instances(by_instance.size(), last_micros);
   for (const auto of_one : by_instance) instances.add(of_one);
-  Recording made = instances.finish(file);
-  if (!made.jobs.empty()) return made;
+  Recording recording = instances.finish(file);
+  if (!recording.jobs.empty()) return recording;
   return refuse(std::string(file) +
                 ":1: no instance outside an alloc set has a resource_request; expected the table "
                 "instance_events with at least one");

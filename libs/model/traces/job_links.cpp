@@ -14,7 +14,7 @@ Result<void> link_by_names(std::span<TraceJob> jobs, std::span<const NamedLink> 
   if (links.empty()) return {};
   Lookup<Text, std::vector<std::uint32_t>> named;
   for (std::uint32_t i = 0; i < jobs.size(); ++i) named[Text(jobs[i].name)].push_back(i);
-  std::uint64_t made = 0;
+  std::uint64_t link_count = 0;
   std::vector<const NamedLink*> missing;
   for (const NamedLink& link : links) {
     const auto* const found = named.find(Text(link.after));
@@ -22,8 +22,8 @@ Result<void> link_by_names(std::span<TraceJob> jobs, std::span<const NamedLink> 
       missing.push_back(&link);
       continue;
     }
-    made += found->size();
-    if (made > kJobLinksMax) {
+    link_count += found->size();
+    if (link_count > kJobLinksMax) {
       return refuse(std::string(file) +
                     ":1: too many jobs wait for each other; expected at most 20000000 pairs");
     }

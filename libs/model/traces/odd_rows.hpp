@@ -39,7 +39,8 @@ class BadRows {
   // Decides whether the bad rows can be skipped, given the number of `good` rows. If at most 1 % of
   // the rows are bad, or only one row beside at least two good rows, adds a warning and succeeds.
   // Otherwise returns the first error. If `warnings` is null, any bad row is an error.
-  [[nodiscard]] Result<void> judge(std::size_t good, std::vector<std::string>* warnings) const {
+  [[nodiscard]] Result<void> check_skippable(std::size_t good,
+                                             std::vector<std::string>* warnings) const {
     if (!first_) return {};
     const bool few = count_ * 100 <= good + count_ || (count_ == 1 && good > 1);
     if (!few || warnings == nullptr) return tl::unexpected(*first_);

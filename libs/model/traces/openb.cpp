@@ -46,7 +46,7 @@ constexpr std::array<std::string_view, 11> kPodColumns = {
     "pod_phase", "deletion_time", "scheduled_time", "gpu_spec", "qos"};
 
 // Returns how many of the first columns in kPodColumns a file must have for this `use`.
-std::size_t required(OpenbUse use) {
+std::size_t required_columns(OpenbUse use) {
   if (use.end) return GpuSpec;
   return use.submit ? Phase : Creation;
 }
@@ -190,7 +190,7 @@ Result<std::vector<T>> read_rows(std::string_view bytes, std::string_view file,
   }
   if (warnings != nullptr) *warnings = csv->warnings();
   // Never skip a bad row in a list of nodes, because a missing node would change every result.
-  TRY(bad.judge(rows.size(), std::is_same_v<T, TraceNode> ? nullptr : warnings));
+  TRY(bad.check_skippable(rows.size(), std::is_same_v<T, TraceNode> ? nullptr : warnings));
   if (rows.empty()) return csv->refuse_row("no row follows the header; expected at least one");
   return rows;
 }
@@ -220,7 +220,7 @@ Result<std::vector<OpenbPod>> read_openb_pod_table(std::string_view bytes, std::
                                                    std::vector<std::string>* warnings) {
   const PodRules rules{.use = use, .start = start_of(bytes, file)};
   auto pods = read_rows<OpenbPod>(
-      bytes, file, kPodColumns, required(use), warnings,
+      bytes, file, kPodColumns, required_columns(use), warnings,
       [&](const Csv& csv, CsvFields& fields) { return read_pod(csv, fields, rules); });
   if (pods) {
     std::stable_sort(pods->begin(), pods->end(),

@@ -50,22 +50,22 @@ class PhillyLog {
   Result<Recording> read() {
     json_.each_record([&](const JsonPart& job) { add(job); });
     if (json_.error()) return tl::unexpected(*json_.error());
-    if (made_.jobs.empty()) {
+    if (recording_.jobs.empty()) {
       return refuse(file_ + ":1: no job has an attempt with GPUs and times; expected at least one");
     }
     for (const auto& [index, since] : running_) {
-      TraceJob& job = made_.jobs[index];
+      TraceJob& job = recording_.jobs[index];
       job.duration =
           std::min(job.duration.value_or(Duration{}) + last_ - since, seconds(kTraceSecondsMax));
     }
-    made_.order_by_submission();
-    const Duration start = made_.jobs.front().submit;
-    for (TraceJob& job : made_.jobs) job.submit = job.submit - start;
+    recording_.order_by_submission();
+    const Duration start = recording_.jobs.front().submit;
+    for (TraceJob& job : recording_.jobs) job.submit = job.submit - start;
     if (last_ - start > seconds(kTraceSecondsMax)) {
       return refuse(file_ + ":1: the log covers more than ten years; expected a shorter one");
     }
-    unknown_.report(file_, "left out: jobs without an attempt that has GPUs and times", made_);
-    return std::move(made_);
+    unknown_.report(file_, "left out: jobs without an attempt that has GPUs and times", recording_);
+    return std::move(recording_);
   }
 
  private:
@@ -91,8 +91,8 @@ class PhillyLog {
       set_size(attempt, job);
     }
     if (job.cards == 0 || (!job.duration && !since)) return unknown_.add(job.name);
-    if (since) running_.emplace_back(made_.jobs.size(), *since);
-    made_.add(std::move(job), {from["vc"].text, from["user"].text});
+    if (since) running_.emplace_back(recording_.jobs.size(), *since);
+    recording_.add(std::move(job), {from["vc"].text, from["user"].text});
   }
 
   void set_size(const JsonPart& attempt, TraceJob& job) {
@@ -125,7 +125,7 @@ class PhillyLog {
   std::string file_;
   PhillyCard card_;
   TraceJson json_;
-  Recording made_ = Recording::with_labels({"vc", "user"});
+  Recording recording_ = Recording::with_labels({"vc", "user"});
   Duration last_;  // The latest time in the log.
   // The jobs that still run at the end of the log: the index of each job, and the start time of its
   // last attempt.

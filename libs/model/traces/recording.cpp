@@ -9,9 +9,10 @@
 namespace meseta {
 
 Recording Recording::with_labels(std::initializer_list<std::string_view> fields) {
-  Recording made;
-  for (const std::string_view field : fields) made.labels.push_back({.field = std::string(field)});
-  return made;
+  Recording recording;
+  for (const std::string_view field : fields)
+    recording.labels.push_back({.field = std::string(field)});
+  return recording;
 }
 
 void Recording::add(TraceJob job, std::initializer_list<std::string_view> values) {

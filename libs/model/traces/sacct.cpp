@@ -127,7 +127,8 @@ TraceJob SacctLog::job_of(const SacctRow& row, std::int64_t first, std::int64_t 
   if (!row.end) note("jobs that are still running end when the log ends", row.id, true);
   if (!row.eligible) note("without Eligible, holds and dependencies count as waits", row.id, false);
   if (!row.has_tres) note("without AllocTRES, memory and GPUs can be missing", row.id, true);
-  if (row.has_others) note("left out licenses and generic resources other than GPUs", row.id, true);
+  if (row.has_other_resources)
+    note("left out licenses and generic resources other than GPUs", row.id, true);
   if (tasks > 1 && !has_equal_nodes(row)) {
     note("jobs with unequal or unknown nodes can use any number of nodes", row.id, true);
   }
@@ -170,18 +171,18 @@ Result<Recording> read_sacct(std::string_view bytes, std::string_view file) {
   TRY(log.add(bytes, file));
   auto jobs = log.finish();
   if (!jobs) return refuse(std::string(file) + ":1: " + jobs.error().message);
-  Recording made = Recording::with_labels({"partition", "account", "user", "qos"});
+  Recording recording = Recording::with_labels({"partition", "account", "user", "qos"});
   for (auto& [job, row] : *jobs) {
     const std::string partition = row->partition.substr(0, row->partition.find(','));
-    made.add(std::move(job), {partition, row->account, row->user, row->qos});
+    recording.add(std::move(job), {partition, row->account, row->user, row->qos});
   }
   for (const auto& [what, difference] : log.differences()) {
     const std::string& example = difference.example;
-    made.warnings.push_back(std::string(file) + ": " + what + ": " +
-                            std::to_string(difference.jobs) + ", such as " +
-                            (example.starts_with(file) ? example : quote_input(example)));
+    recording.warnings.push_back(std::string(file) + ": " + what + ": " +
+                                 std::to_string(difference.jobs) + ", such as " +
+                                 (example.starts_with(file) ? example : quote_input(example)));
   }
-  return made;
+  return recording;
 }
 
 }  // namespace meseta

@@ -23,7 +23,7 @@ std::string_view sacct_scalar(const JsonPart& value) {
 
 // Returns the text of a value, or "None" if it is unknown. Slurm also writes an unknown value as 0,
 // 4294967294 or 4294967295.
-std::string_view sacct_known(const JsonPart& value) {
+std::string_view sacct_text_or_none(const JsonPart& value) {
   const std::string_view text = sacct_scalar(value);
   return text.empty() || text == "0" || text == "4294967294" || text == "4294967295" ? "None"
                                                                                      : text;
@@ -41,7 +41,7 @@ std::string sacct_tres_text(const JsonPart& list) {
 
 std::string sacct_id_text(const JsonPart& job) {
   const JsonPart& array = job["array"];
-  const std::string first(sacct_known(array["job_id"]));
+  const std::string first(sacct_text_or_none(array["job_id"]));
   const std::string own(sacct_scalar(array["task_id"]));
   std::string waiting(array["task"].text);
   if (waiting.starts_with("0x")) {
@@ -55,7 +55,7 @@ std::string sacct_id_text(const JsonPart& job) {
   }
   if (first != "None" && !waiting.empty()) return first + "_[" + waiting + "]";
   if (first != "None" && !own.empty()) return first + "_" + own;
-  const std::string whole(sacct_known(job["het"]["job_id"]));
+  const std::string whole(sacct_text_or_none(job["het"]["job_id"]));
   if (whole != "None") return whole + "+" + std::string(sacct_scalar(job["het"]["job_offset"]));
   return std::string(job["job_id"].text);
 }
@@ -75,14 +75,14 @@ Result<SacctRow> sacct_row_of(const JsonPart& job) {
   to[Partition] = job["partition"].text;
   to[QosName] = job["qos"].text;
   to[Constraints] = job["constraints"].text;
-  to[Reservation] = sacct_known(job["reservation"]["name"]);
+  to[Reservation] = sacct_text_or_none(job["reservation"]["name"]);
   to[State] = sacct_scalar(job["state"]["current"]);
-  to[Submit] = sacct_known(time["submission"]);
-  to[Eligible] = sacct_known(time["eligible"]);
-  to[Start] = sacct_known(time["start"]);
-  to[End] = sacct_known(time["end"]);
+  to[Submit] = sacct_text_or_none(time["submission"]);
+  to[Eligible] = sacct_text_or_none(time["eligible"]);
+  to[Start] = sacct_text_or_none(time["start"]);
+  to[End] = sacct_text_or_none(time["end"]);
   to[ElapsedRaw] = sacct_scalar(time["elapsed"]);
-  to[TimelimitRaw] = sacct_known(time["limit"]);
+  to[TimelimitRaw] = sacct_text_or_none(time["limit"]);
   to[AllocTres] = allocated;
   to[ReqTres] = requested;
   return sacct_row(fields);
@@ -91,11 +91,11 @@ Result<SacctRow> sacct_row_of(const JsonPart& job) {
 }  // namespace
 
 Result<SacctRows> read_sacct_json(std::string_view bytes, std::string_view file) {
-  SacctRows made;
+  SacctRows parsed;
   TraceJson json(bytes, file);
   const auto add = [&](const std::string& /*key*/, std::string_view text) {
     auto row = sacct_row_of(json.record(text));
-    row ? made.rows.push_back(*std::move(row)) : json.refuse_record(row.error().message);
+    row ? parsed.rows.push_back(*std::move(row)) : json.refuse_record(row.error().message);
   };
   bytes.remove_prefix(std::min(bytes.find_first_of("[{"), bytes.size()));
   if (bytes.starts_with('[')) {
@@ -106,7 +106,7 @@ Result<SacctRows> read_sacct_json(std::string_view bytes, std::string_view file)
     });
   }
   if (json.error()) return tl::unexpected(*json.error());
-  return made;
+  return parsed;
 }
 
 }  // namespace meseta

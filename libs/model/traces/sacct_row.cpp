@@ -165,7 +165,7 @@ class SacctValues {
       const Number each = slurm_count(item.substr(item.rfind(':') + 1));
       const bool gpu = item == "gpu" || item.find("gpu:") != std::string::npos;
       if (gpu) row_.gpus = each.value_or(1) * nodes;
-      row_.has_others = row_.has_others || !gpu;
+      row_.has_other_resources = row_.has_other_resources || !gpu;
     }
   }
 
@@ -196,7 +196,7 @@ class SacctValues {
         of_models += count(column, value);
         if (column == ReqTres) row_.gpu_model = key.substr(key.find(':') + 1);
       } else if (!same_word(key, "energy")) {
-        row_.has_others = true;
+        row_.has_other_resources = true;
       }
     }
     row_.gpus = std::max(row_.gpus, of_models);

@@ -73,7 +73,8 @@ struct SacctRow {
   // True if the row has AllocTRES or ReqTRES. If it is false, the job may have used GPUs that the
   // row does not list.
   bool has_tres = false;
-  bool has_others = false;  // True if the job uses licenses, or generic resources other than GPUs.
+  bool has_other_resources =
+      false;  // True if the job uses licenses, or generic resources other than GPUs.
 
   friend bool operator==(const SacctRow&, const SacctRow&) = default;
 };

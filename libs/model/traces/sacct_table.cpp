@@ -42,13 +42,13 @@ class SacctTable {
           "a column is missing; expected at least those of `sacct -P -o "
           "JobID,Submit,Start,End,AllocTRES`");
     }
-    made_.has_constraints = has({Constraints});
+    result_.has_constraints = has({Constraints});
     const std::string_view headings = rows_.row();
-    survey();
+    detect_spreadsheet_changes();
     for (;;) {
       const auto more = rows_.next();
       TRY(more);
-      if (!*more) return std::move(made_);
+      if (!*more) return std::move(result_);
       const bool empty = rows_.row().find_first_not_of("-|,;\t ") == std::string_view::npos;
       if (!empty && rows_.row() != headings) TRY(add_row());
     }
@@ -74,7 +74,7 @@ class SacctTable {
   // Scans the rows to detect how a spreadsheet has changed the file: the order of day and month,
   // missing seconds, and job ids written as decimals. An id such as `15.0` normally means a job
   // step. If no id is a plain integer, it means job 15.
-  void survey() {
+  void detect_spreadsheet_changes() {
     const Rows begin = rows_;
     bool year_first = false;
     while ((decimal_ids_ || (!year_first && dates_ == DateOrder::Unknown)) &&
@@ -88,7 +88,7 @@ class SacctTable {
         if (column != Submit && column != End) continue;
         year_first = year_first || read_number(text.substr(0, 4));
         if (dates_ == DateOrder::Unknown) dates_ = date_order_of(text);
-        if (std::count(text.begin(), text.end(), ':') == 1) made_.lacks_seconds = true;
+        if (std::count(text.begin(), text.end(), ':') == 1) result_.lacks_seconds = true;
       }
     }
     rows_ = begin;
@@ -135,35 +135,35 @@ class SacctTable {
     const auto& names = SacctFields::kNames;
     split(rows_.row());
     columns_.clear();
-    free_.clear();
+    free_text_columns_.clear();
     for (const std::string_view cell : cells_) {
       const auto same = [&](std::string_view name) { return same_word(name, content(cell)); };
-      if (free_.size() < kFree.size() && std::any_of(kFree.begin(), kFree.end(), same))
-        free_.push_back(columns_.size());
+      if (free_text_columns_.size() < kFree.size() && std::any_of(kFree.begin(), kFree.end(), same))
+        free_text_columns_.push_back(columns_.size());
       columns_.push_back(static_cast<SacctFields::Column>(
           std::find_if(names.begin(), names.end(), same) - names.begin()));
     }
   }
 
   [[nodiscard]] SacctFields fields(const Surplus& surplus) const {
-    SacctFields made{.dates = dates_};
+    SacctFields row_fields{.dates = dates_};
     for (std::size_t i = 0, cell = 0; i < columns_.size() && cell < cells_.size(); ++i, ++cell) {
       const char* const begin = cells_[cell].data();
       if (surplus.contains(i)) cell += surplus.at(i);
       if (columns_[i] == Count) continue;
-      made.texts[columns_[i]] = content({begin, cells_[cell].data() + cells_[cell].size()});
+      row_fields.texts[columns_[i]] = content({begin, cells_[cell].data() + cells_[cell].size()});
     }
     for (const auto column : {JobId, JobIdRaw, ElapsedRaw, TimelimitRaw, AllocCpus, NCpus, ReqCpus,
                               AllocNodes, NNodes}) {
-      std::string_view& text = made.texts[column];
+      std::string_view& text = row_fields.texts[column];
       if (!text.ends_with(".0") || (column <= JobIdRaw && !decimal_ids_)) continue;
       if (read_number(text.substr(0, text.size() - 2))) text.remove_suffix(2);
     }
-    return made;
+    return row_fields;
   }
 
-  // Tries all ways to distribute `left` extra cells among the free-text columns `free_[text]` and
-  // later. Adds each distinct valid row to `found`.
+  // Tries all ways to distribute `left` extra cells among the free-text columns
+  // `free_text_columns_[text]` and later. Adds each distinct valid row to `found`.
   void find_readings(std::size_t text, std::size_t left, Readings& found) const {
     if (--found.steps_left < 0) return;
     if (left == 0) {
@@ -171,15 +171,15 @@ class SacctTable {
       if (row && (found.rows.empty() || found.rows.back() != *row))
         found.rows.push_back(*std::move(row));
     }
-    if (left == 0 || text == free_.size()) return;
-    const std::size_t first = free_[text] + (cells_.size() - columns_.size() - left);
+    if (left == 0 || text == free_text_columns_.size()) return;
+    const std::size_t first = free_text_columns_[text] + (cells_.size() - columns_.size() - left);
     for (std::size_t more = 0; more <= left && found.steps_left >= 0; ++more) {
       // Assume that a free text contains the separator only inside, and not at its start or end.
       if (more > 0 && (cells_[first].empty() || cells_[first + more].empty())) continue;
-      found.surplus[free_[text]] = more;
+      found.surplus[free_text_columns_[text]] = more;
       find_readings(text + 1, left - more, found);
     }
-    found.surplus.erase(free_[text]);
+    found.surplus.erase(free_text_columns_[text]);
   }
 
   // Parses a row that has a different number of cells than there are columns. Extra cells occur
@@ -212,7 +212,9 @@ class SacctTable {
   // can be parsed. Otherwise returns false and does not consume the lines.
   bool join_lines() {
     constexpr std::size_t kLinesMax = 1000;
-    if (separator_ == ' ' || free_.empty() || cells_.size() <= free_.front()) return false;
+    if (separator_ == ' ' || free_text_columns_.empty() ||
+        cells_.size() <= free_text_columns_.front())
+      return false;
     const Rows first = rows_;
     std::size_t cells = cells_.size();
     for (std::size_t lines = 1; lines < kLinesMax && cells <= columns_.size() + kSurplusMax &&
@@ -233,9 +235,9 @@ class SacctTable {
   // Returns true if the current line is only a part of a multi-line free text in the first or last
   // column. Such a line can be skipped, because a single other line has all the other columns.
   [[nodiscard]] bool is_line_of_outer_text() const {
-    if (free_.empty() || cells_.size() >= columns_.size()) return false;
-    const bool first = free_.front() == 0 && columns_.front() == Count;
-    const bool last = free_.back() + 1 == columns_.size() && columns_.back() == Count;
+    if (free_text_columns_.empty() || cells_.size() >= columns_.size()) return false;
+    const bool first = free_text_columns_.front() == 0 && columns_.front() == Count;
+    const bool last = free_text_columns_.back() + 1 == columns_.size() && columns_.back() == Count;
     return (first || last) && !has_id();
   }
 
@@ -261,9 +263,9 @@ class SacctTable {
     auto row = cells_.size() == columns_.size() ? sacct_row(plain) : row_of_other_width();
     if (!row && join_lines()) row = row_of_cells();
     if (row) {
-      if (row->id.find('.') == std::string::npos) made_.rows.push_back(*std::move(row));
-    } else if (made_.unreadable++ == 0) {
-      made_.first_error = rows_.refuse_row(row.error().message).value().message;
+      if (row->id.find('.') == std::string::npos) result_.rows.push_back(*std::move(row));
+    } else if (result_.unreadable++ == 0) {
+      result_.first_error = rows_.refuse_row(row.error().message).value().message;
     }
     return {};
   }
@@ -275,9 +277,9 @@ class SacctTable {
   // The meaning of each column of the table. The value Count marks a column that is ignored.
   std::vector<SacctFields::Column> columns_;
   // The indices of the free-text columns, whose values can contain the separator.
-  std::vector<std::size_t> free_;
+  std::vector<std::size_t> free_text_columns_;
   std::vector<std::string_view> cells_;
-  SacctRows made_;
+  SacctRows result_;
   bool decimal_ids_ = true;
   DateOrder dates_ = DateOrder::Unknown;
 };

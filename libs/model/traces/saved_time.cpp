@@ -44,11 +44,11 @@ std::string with_year_first(std::string_view text, DateOrder order) {
     std::swap(parts[0], parts[2]);
     if (parts[0] < 100) parts[0] += 2000;
   }
-  std::string made;
+  std::string reordered;
   for (std::size_t i = 0; i < parts.size(); ++i) {
-    made.append(parts[i] < 10 ? "0" : "").append(std::to_string(parts[i])) += "--T::Z"[i];
+    reordered.append(parts[i] < 10 ? "0" : "").append(std::to_string(parts[i])) += "--T::Z"[i];
   }
-  return made;
+  return reordered;
 }
 
 }  // namespace

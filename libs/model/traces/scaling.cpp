@@ -29,7 +29,7 @@ struct ScaledJob {
   }
 };
 
-TraceJob made_job(TraceJob job, const ScaledJob& as) {
+TraceJob scaled_job(TraceJob job, const ScaledJob& as) {
   submit_at(job, as.submit);
   if (as.copy == 0) return job;
   job.name += '+' + std::to_string(as.copy);
@@ -97,10 +97,11 @@ std::vector<TraceJob> scaled_jobs(std::span<const TraceJob> jobs,
                                   std::span<const std::uint32_t> which, const Scaling& scaling,
                                   const Choices& choices) {
   const std::vector<ScaledJob> scaled = scaled_places(jobs, which, scaling, choices);
-  std::vector<TraceJob> made;
-  made.reserve(scaled.size());
-  for (const ScaledJob& one : scaled) unlink_job(made.emplace_back(made_job(jobs[one.job], one)));
-  return made;
+  std::vector<TraceJob> result;
+  result.reserve(scaled.size());
+  for (const ScaledJob& one : scaled)
+    unlink_job(result.emplace_back(scaled_job(jobs[one.job], one)));
+  return result;
 }
 
 ScaledWorkflows scaled_workflows(std::span<const TraceJob> jobs, const Scaling& scaling,
@@ -130,15 +131,15 @@ ScaledWorkflows scaled_workflows(std::span<const TraceJob> jobs, const Scaling& 
   std::sort(scaled.begin(), scaled.end());
   std::vector<std::uint32_t> index_of_place(scaled.size());
   for (std::uint32_t i = 0; i < scaled.size(); ++i) index_of_place[scaled[i].place] = i;
-  ScaledWorkflows made;
-  made.jobs.reserve(scaled.size());
+  ScaledWorkflows result;
+  result.jobs.reserve(scaled.size());
   for (const ScaledJob& one : scaled) {
-    made.recorded.push_back(one.job);
-    for (std::uint32_t& other : made.jobs.emplace_back(made_job(jobs[one.job], one)).after) {
+    result.recorded.push_back(one.job);
+    for (std::uint32_t& other : result.jobs.emplace_back(scaled_job(jobs[one.job], one)).after) {
       other = index_of_place[one.place - rank[one.job] + rank[other]];
     }
   }
-  return made;
+  return result;
 }
 
 }  // namespace meseta

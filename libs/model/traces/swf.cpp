@@ -177,7 +177,7 @@ class LogReader {
       if (const auto taken = take_row(); !taken) bad.add(taken.error());
     }
     warn(titles_, "the text above the jobs is left out; fields are read by their position");
-    TRY(bad.judge(log_.jobs.size(), strict ? nullptr : &log_.warnings));
+    TRY(bad.check_skippable(log_.jobs.size(), strict ? nullptr : &log_.warnings));
     if (log_.jobs.empty()) {
       return refuse(file_ + ":1: the log has no jobs; expected a row of 18 numbers for each");
     }
@@ -185,7 +185,7 @@ class LogReader {
     std::stable_sort(log_.jobs.begin(), log_.jobs.end(), [](const SwfJob& a, const SwfJob& b) {
       return std::tie(a.submit, a.submit_fraction) < std::tie(b.submit, b.submit_fraction);
     });
-    warn(long_, "the row has more than 18 fields; those after them are ignored");
+    warn(long_rows_, "the row has more than 18 fields; those after them are ignored");
     warn(exit_codes_, "status " + exit_codes_.example +
                           " is not defined by the format; the job counts as failed");
     warn(sizeless_, "the job has no processor count; it gets one processor");
@@ -221,7 +221,7 @@ class LogReader {
       return rows_.refuse_row("the row has " + std::to_string(count) +
                               " fields; expected 18, or a comment that begins with ';'");
     }
-    if (count > kFields) long_.add(rows_.number(), {});
+    if (count > kFields) long_rows_.add(rows_.number(), {});
     auto values = read_values();
     TRY(values);
     (*values)[Preceding] = read_link(Preceding, kNumberMax);
@@ -368,7 +368,7 @@ class LogReader {
   std::optional<char> separator_;
   std::int64_t unix_start_ = 0;
   Texts texts_;  // The fields of the current row.
-  OddRows long_;
+  OddRows long_rows_;
   OddRows exit_codes_;
   OddRows sizeless_;
   OddRows titles_;
@@ -396,23 +396,24 @@ bool never_ran(const SwfJob& job) {
 }
 
 TraceJob job_of(const SwfJob& job, const SwfProcessor& processor) {
-  TraceJob made;
-  made.name = std::to_string(job.number);
-  made.submit = seconds(job.submit) + job.submit_fraction;
-  made.tasks = static_cast<std::uint32_t>(job.processors);
-  made.cpus_milli = processor.cpus_milli;
+  TraceJob trace_job;
+  trace_job.name = std::to_string(job.number);
+  trace_job.submit = seconds(job.submit) + job.submit_fraction;
+  trace_job.tasks = static_cast<std::uint32_t>(job.processors);
+  trace_job.cpus_milli = processor.cpus_milli;
   // Rounded up: a task that used 1 KB needs more than nothing.
-  made.mem_mib = job.memory_kb > 0 ? (job.memory_kb + 1023) / 1024 : processor.mem_mib;
-  made.duration = seconds(std::max<std::int64_t>(job.run_time, 0)) + job.run_fraction;
-  if (job.time_requested > 0) made.estimate = seconds(job.time_requested);
-  made.outcome = has_failed(job) ? TraceOutcome::Failed : TraceOutcome::Finished;
+  trace_job.mem_mib = job.memory_kb > 0 ? (job.memory_kb + 1023) / 1024 : processor.mem_mib;
+  trace_job.duration = seconds(std::max<std::int64_t>(job.run_time, 0)) + job.run_fraction;
+  if (job.time_requested > 0) trace_job.estimate = seconds(job.time_requested);
+  trace_job.outcome = has_failed(job) ? TraceOutcome::Failed : TraceOutcome::Finished;
   if (never_ran(job)) {
-    made.deadline = made.submit + seconds(std::max<std::int64_t>(job.wait, 0)) + job.wait_fraction;
+    trace_job.deadline =
+        trace_job.submit + seconds(std::max<std::int64_t>(job.wait, 0)) + job.wait_fraction;
   } else if (job.wait >= 0) {
-    made.recorded_wait = seconds(job.wait) + job.wait_fraction;
+    trace_job.recorded_wait = seconds(job.wait) + job.wait_fraction;
   }
-  made.think = job.think;
-  return made;
+  trace_job.think = job.think;
+  return trace_job;
 }
 
 }  // namespace meseta

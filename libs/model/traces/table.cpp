@@ -26,7 +26,7 @@ char plain(char c) {
 
 // Returns true if the point in `number` could be a thousands separator. For example, `4.000` means
 // 4 in some locales and 4000 in others.
-bool has_group(std::string_view number) {
+bool may_group_thousands(std::string_view number) {
   return number.size() > 4 && number[number.size() - 4] == '.';
 }
 
@@ -100,7 +100,7 @@ Result<std::int64_t> Rows::integer(std::string_view field, std::string_view name
                                    std::int64_t max) const {
   const auto value = read_trace_number(field);
   if (value && value->billionths == 0 && min <= value->whole && value->whole <= max &&
-      (value->whole == 0 || !has_group(field))) {
+      (value->whole == 0 || !may_group_thousands(field))) {
     return value->whole;
   }
   return refuse_field(field, std::string(name) + " is " + quote_input(field) +

@@ -73,7 +73,7 @@ class TaskRow {
     job.duration = time(Runs);
     job.estimate = time(Estimate);
     job.rules = text(RuleSet);
-    job.resources = further();
+    job.resources = extra_resources();
     job.recorded_wait = time(Waited);
     job.deadline = time(Withdrawn);
     if (job.deadline && *job.deadline < job.submit) {
@@ -138,7 +138,7 @@ class TaskRow {
     return number ? std::optional(static_cast<std::uint32_t>(*number)) : std::nullopt;
   }
 
-  std::string further() {
+  std::string extra_resources() {
     const std::string_view given = csv_.field(Further);
     if (given.empty()) return {};
     constexpr Quantity kMost = Quantity::whole(1'000'000'000);
@@ -164,8 +164,9 @@ class TaskRow {
     return ns ? std::optional(Duration{*ns}) : std::nullopt;
   }
 
-  std::uint32_t count(Column column, std::int64_t min, std::int64_t max, std::uint32_t standard) {
-    if (csv_.blank(column)) return standard;
+  std::uint32_t count(Column column, std::int64_t min, std::int64_t max,
+                      std::uint32_t default_value) {
+    if (csv_.blank(column)) return default_value;
     return static_cast<std::uint32_t>(fields_.integer(column, min, max));
   }
 

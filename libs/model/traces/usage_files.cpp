@@ -28,12 +28,12 @@ class UsageLines {
     if (type == "task") file.tasks.push_back(task(line));
     if (type == "agent_end") {
       file.agent_ends.push_back(
-          {.agent = text(line, "agent"), .at = time(line, "at"), .follows = file.agents.size()});
+          {.agent = text(line, "agent"), .at = time(line, "at"), .position = file.agents.size()});
     } else if (type == "task_end") {
       file.task_ends.push_back({text(line, "framework"), text(line, "task"), text(line, "agent"),
                                 time(line, "at"), fate(text(line, "state")), file.tasks.size()});
     } else if (type == "mark") {
-      file.marks.push_back(std::max(time(line, "at"), file.marks.back()));
+      file.complete_marks.push_back(std::max(time(line, "at"), file.complete_marks.back()));
       file.waiting = count(line, "waiting");
     } else if (type == "gap" && line["from"].given()) {
       const Time from = time(line, "from");
@@ -49,39 +49,40 @@ class UsageLines {
     }
     files_.push_back({.name = std::string(name_),
                       .cluster = std::string(line["cluster"].text),
-                      .marks = {time(line, "at")}});
+                      .complete_marks = {time(line, "at")}});
   }
 
   UsageAgent agent(const JsonPart& line) {
-    UsageAgent made{.id = text(line, "agent"),
-                    .hostname = std::string(line["hostname"].text),
-                    .domain = std::string(line["domain"].text),
-                    .resources = amounts(line, "resources"),
-                    .start = time(line, "start")};
+    UsageAgent entry{.id = text(line, "agent"),
+                     .hostname = std::string(line["hostname"].text),
+                     .domain = std::string(line["domain"].text),
+                     .resources = amounts(line, "resources"),
+                     .start = time(line, "start")};
     for (const JsonPart& role : line["reserved"].items) {
-      made.reserved.emplace(role.key, amounts(line["reserved"], role.key));
+      entry.reserved.emplace(role.key, amounts(line["reserved"], role.key));
     }
-    for (const JsonPart& one : line["attributes"].items) made.attributes.emplace(one.key, one.text);
-    return made;
+    for (const JsonPart& one : line["attributes"].items)
+      entry.attributes.emplace(one.key, one.text);
+    return entry;
   }
 
   UsageTask task(const JsonPart& line) {
-    UsageTask made{.framework = text(line, "framework"),
-                   .id = text(line, "task"),
-                   .agent = text(line, "agent"),
-                   .framework_name = std::string(line["framework_name"].text),
-                   .role = text(line, "role"),
-                   .principal = std::string(line["principal"].text),
-                   .resources = amounts(line, "resources"),
-                   .start = time(line, "start"),
-                   .found = line["found"].text == "true",
-                   .executor = line["executor"].text == "true"};
-    if (line["wanted"].given()) made.wanted = std::min(time(line, "wanted"), made.start);
+    UsageTask entry{.framework = text(line, "framework"),
+                    .id = text(line, "task"),
+                    .agent = text(line, "agent"),
+                    .framework_name = std::string(line["framework_name"].text),
+                    .role = text(line, "role"),
+                    .principal = std::string(line["principal"].text),
+                    .resources = amounts(line, "resources"),
+                    .start = time(line, "start"),
+                    .reported_by_agent = line["found"].text == "true",
+                    .executor = line["executor"].text == "true"};
+    if (line["wanted"].given()) entry.wanted_since = std::min(time(line, "wanted"), entry.start);
     if (line["priority"].given()) {
-      made.priority =
+      entry.priority =
           static_cast<Priority>(json_.integer(line, "priority", kPriorityMin, kPriorityMax));
     }
-    return made;
+    return entry;
   }
 
   static UsageTask::Fate fate(std::string_view state) {
@@ -95,12 +96,12 @@ class UsageLines {
   UsageAmounts amounts(const JsonPart& line, std::string_view key) {
     const JsonPart& all = line[key];
     if (all.kind != JsonPart::Kind::Object) json_.refuse_member(line, key, "an object of amounts");
-    UsageAmounts made;
+    UsageAmounts parsed;
     for (const JsonPart& one : all.items) {
       const TraceNumber amount = json_.number(all, one.key, 0, INT64_MAX / 2000);
-      made.emplace_back(one.key, amount.whole * 1000 + amount.billionths / 1'000'000);
+      parsed.emplace_back(one.key, amount.whole * 1000 + amount.billionths / 1'000'000);
     }
-    return made;
+    return parsed;
   }
 
   std::string text(const JsonPart& line, std::string_view key) {

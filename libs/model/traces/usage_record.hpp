@@ -41,7 +41,7 @@ struct UsageAgent {
   // The time at which the agent was removed, or the end of the record if it was not removed.
   Time end;
   // The total time between `start` and `end` during which the agent was removed from the cluster.
-  Duration away;
+  Duration removed_for;
 };
 
 struct UsageTask {
@@ -57,11 +57,11 @@ struct UsageTask {
   std::optional<Priority> priority;
   // The time since which the framework had been asking for resources for this task. Not set if it
   // is unknown.
-  std::optional<Time> wanted;
+  std::optional<Time> wanted_since;
   Time start;
   // True if the master learned of the task from an agent's report. An earlier master may have
   // launched the task.
-  bool found = false;
+  bool reported_by_agent = false;
   // True if the task has an executor. The executor's resources are not in the record.
   bool executor = false;
   // The time at which the task ended. If it still runs or its fate is unknown, the time at which it
@@ -104,14 +104,14 @@ struct UsageFile {
     UsageTask::Fate fate = UsageTask::Fate::Ended;
     // The number of tasks that come before this entry in the file, or the number of agents if the
     // entry is the end of an agent.
-    std::size_t follows = 0;
+    std::size_t position = 0;
   };
 
   std::string name;
   std::string cluster;
   // The time at which the file begins, followed by each time up to which the master marked the file
   // as complete.
-  std::vector<Time> marks;
+  std::vector<Time> complete_marks;
   std::vector<UsageAgent> agents;
   std::vector<UsageTask> tasks;
   std::vector<End> agent_ends;

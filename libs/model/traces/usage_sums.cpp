@@ -21,7 +21,7 @@ std::vector<UsageGap> usage_gaps_in(const UsageRecord& record, Time from, Time t
 }  // namespace
 
 UsageSums sum_usage(const UsageRecord& record, const UsageSums::Options& options) {
-  UsageSums made{.from = options.from,
+  UsageSums sums{.from = options.from,
                  .to = options.to,
                  .gaps = usage_gaps_in(record, options.from, options.to)};
   const Time from = std::max(options.from, record.from);
@@ -32,19 +32,19 @@ UsageSums sum_usage(const UsageRecord& record, const UsageSums::Options& options
     std::vector<std::string> key;
     key.reserve(options.by.size());
     for (const auto field : options.by) key.push_back(task.*field);
-    for (UsageSum* const sum : {&made.groups[key], &made.total}) {
+    for (UsageSum* const sum : {&sums.groups[key], &sums.total}) {
       ++sum->tasks;
       if (task.end_is_unknown() && task.end < options.to) ++sum->ends_unknown;
       if (task.executor) ++sum->with_executor;
       for (const auto& [name, milli] : task.resources)
         sum->held[name] += Int128{milli} * (ran.ns / 1000);
       if (started) ++sum->started;
-      if (!started || !task.wanted) continue;
+      if (!started || !task.wanted_since) continue;
       ++sum->waits;
-      sum->waited_ns += (task.start - *task.wanted).ns;
+      sum->waited_ns += (task.start - *task.wanted_since).ns;
     }
   }
-  return made;
+  return sums;
 }
 
 }  // namespace meseta

@@ -109,7 +109,7 @@ Duration WorkloadModel::gap_after(std::uint32_t index) const {
 }
 
 void WorkloadModel::draw_runs(const Options& options, const Choices& choices,
-                              std::vector<TraceJob>& made) const {
+                              std::vector<TraceJob>& drawn) const {
   const std::vector<std::uint32_t> order = run_order(options, choices);
   if (order.empty()) return;
   // Scale the gaps so that the jobs fill the whole length. The gap after the last job is split at a
@@ -122,7 +122,7 @@ void WorkloadModel::draw_runs(const Options& options, const Choices& choices,
   Int128 at = choices.between({}, gap_after(order.back()), kPhase, options.entity, 0).ns;
   for (std::size_t i = 0; i < order.size(); ++i) {
     const Duration time{static_cast<std::int64_t>(at / unit * length.ns / (all / unit))};
-    made.push_back(modelled_job(jobs_[later_[order[i]]], i / later_.size() + 1, start_ + time));
+    drawn.push_back(modelled_job(jobs_[later_[order[i]]], i / later_.size() + 1, start_ + time));
     at += gap_after(order[i]).ns;
   }
 }
@@ -146,20 +146,20 @@ std::vector<std::uint32_t> WorkloadModel::run_order(const Options& options,
 
 std::vector<TraceJob> WorkloadModel::draw(const Options& options, const Choices& choices) const {
   if (options.even) return draw_evenly(options, choices);
-  std::vector<TraceJob> made;
-  made.reserve(initial_count(options) + later_count(options));
+  std::vector<TraceJob> drawn;
+  drawn.reserve(initial_count(options) + later_count(options));
   for (const std::uint32_t job : initial_order(options, choices)) {
-    made.push_back(modelled_job(jobs_[job], made.size() / initial_.size() + 1, start_));
+    drawn.push_back(modelled_job(jobs_[job], drawn.size() / initial_.size() + 1, start_));
   }
   if (length_ < DailyCycle::kLengthMin) {
-    draw_runs(options, choices, made);
-    return made;
+    draw_runs(options, choices, drawn);
+    return drawn;
   }
   std::vector<std::uint32_t> uses(later_.size());
   for (const auto& [at, index] : drawn_days(jobs_, later_, options, choices)) {
-    made.push_back(modelled_job(jobs_[later_[index]], ++uses[index], start_ + at));
+    drawn.push_back(modelled_job(jobs_[later_[index]], ++uses[index], start_ + at));
   }
-  return made;
+  return drawn;
 }
 
 }  // namespace meseta

@@ -71,7 +71,8 @@ class WorkloadModel {
   // Returns the time between the submission of the job `later_[index]` and the submission of the
   // next job in `later_`.
   [[nodiscard]] Duration gap_after(std::uint32_t index) const;
-  void draw_runs(const Options& options, const Choices& choices, std::vector<TraceJob>& made) const;
+  void draw_runs(const Options& options, const Choices& choices,
+                 std::vector<TraceJob>& drawn) const;
 
   std::span<const TraceJob> jobs_;
   Duration start_;

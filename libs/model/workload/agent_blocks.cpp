@@ -8,26 +8,27 @@ namespace meseta {
 
 std::uint32_t AgentBlocks::first_of(std::uint32_t agent) const {
   std::uint32_t word = agent / 64;
-  std::uint64_t bits = firsts_[word] & (UINT64_MAX >> (63 - agent % 64));
-  while (bits == 0) bits = firsts_[--word];
+  std::uint64_t bits = block_starts_[word] & (UINT64_MAX >> (63 - agent % 64));
+  while (bits == 0) bits = block_starts_[--word];
   return word * 64 + 63 - static_cast<std::uint32_t>(std::countl_zero(bits));
 }
 
 void AgentBlocks::mark_first(std::uint32_t agent, bool first) {
   const std::uint64_t bit = std::uint64_t{1} << (agent % 64);
-  firsts_[agent / 64] = first ? firsts_[agent / 64] | bit : firsts_[agent / 64] & ~bit;
+  block_starts_[agent / 64] =
+      first ? block_starts_[agent / 64] | bit : block_starts_[agent / 64] & ~bit;
   first&& blocks_[agent].free.cpus > 0 ? open_.set(agent) : open_.clear(agent);
 }
 
-void AgentBlocks::add(std::uint32_t agent, const NodeCapacity& room, const Text& model) {
+void AgentBlocks::add(std::uint32_t agent, const NodeCapacity& capacity, const Text& model) {
   CHECK(agent <= blocks_.size());
   if (agent == blocks_.size()) {
     blocks_.push_back({.model = model, .first = agent});
-    firsts_.resize(agent / 64 + 1);
+    block_starts_.resize(agent / 64 + 1);
     edges_.push_back(0);
     mark_first(agent, true);
   }
-  release(agent, 1, room);
+  release(agent, 1, capacity);
 }
 
 void AgentBlocks::cut(const JobQueue::Share& share) {
@@ -66,7 +67,7 @@ void AgentBlocks::edit_free(std::uint32_t first, std::uint32_t agents, Edit edit
   // Drop the log when it has more changes than there are agents, because applying them all would
   // take longer than counting from scratch.
   if (changes_.size() > 2 * blocks_.size()) {
-    forgotten_ += changes_.size();
+    dropped_changes_ += changes_.size();
     changes_.clear();
   }
   for (std::uint32_t agent = first; agent < first + agents; agent += blocks_[agent].count) {
@@ -76,7 +77,7 @@ void AgentBlocks::edit_free(std::uint32_t first, std::uint32_t agents, Edit edit
     changes_.push_back({block.free, agent, block.count});
     block.free.cpus > 0 ? open_.set(agent) : open_.clear(agent);
     joinable_.set(agent);
-    update_later(block);
+    update_future_copies(block);
   }
   joinable_.set(first + agents);
 }
@@ -96,10 +97,10 @@ void AgentBlocks::drop(const JobQueue::Share& share) {
   }
 }
 
-void AgentBlocks::release(std::uint32_t first, std::uint32_t agents, const NodeCapacity& room) {
+void AgentBlocks::release(std::uint32_t first, std::uint32_t agents, const NodeCapacity& capacity) {
   cut_at(first);
   cut_at(first + agents);
-  edit_free(first, agents, [&](NodeCapacity& free) { free.add(room); });
+  edit_free(first, agents, [&](NodeCapacity& free) { free.add(capacity); });
 }
 
 void AgentBlocks::clear(std::uint32_t agent) {
@@ -109,15 +110,15 @@ void AgentBlocks::clear(std::uint32_t agent) {
 }
 
 void AgentBlocks::count(const Need& need, JobQueue::Count& count) const {
-  const std::uint64_t changes = forgotten_ + changes_.size();
-  if (count.changes < forgotten_ || changes - count.changes > open_.count()) {
+  const std::uint64_t changes = dropped_changes_ + changes_.size();
+  if (count.changes < dropped_changes_ || changes - count.changes > open_.count()) {
     count.copies = 0;
     visit_open(need, [&](const Block& block) {
       count.copies += std::uint64_t{block.count} * block.copies(need);
       return true;
     });
   } else {
-    for (const Change& change : std::span(changes_).subspan(count.changes - forgotten_)) {
+    for (const Change& change : std::span(changes_).subspan(count.changes - dropped_changes_)) {
       if (!need.accepts(blocks_[change.agent].model)) continue;
       count.copies +=
           static_cast<std::uint64_t>(change.agents) * change.free.copies(need, UINT32_MAX);
@@ -126,23 +127,23 @@ void AgentBlocks::count(const Need& need, JobQueue::Count& count) const {
   count.changes = changes;
 }
 
-std::uint32_t AgentBlocks::copies_later(const Block& block, const NodeCapacity& less) const {
+std::uint32_t AgentBlocks::future_copies_in(const Block& block, const NodeCapacity& less) const {
   if (watched_ == nullptr || !watched_->accepts(block.model)) return 0;
-  NodeCapacity room{.cpus = block.free.cpus + block.expected.cpus - less.cpus,
-                    .mem = block.free.mem + block.expected.mem - less.mem,
-                    .disk = block.free.disk + block.expected.disk - less.disk};
+  NodeCapacity future_free{.cpus = block.free.cpus + block.expected.cpus - less.cpus,
+                           .mem = block.free.mem + block.expected.mem - less.mem,
+                           .disk = block.free.disk + block.expected.disk - less.disk};
   if (watched_->cards > 0) {
-    room.cards = block.free.cards;
-    room.cards.add(block.expected.cards);
-    room.cards.subtract(less.cards);
+    future_free.cards = block.free.cards;
+    future_free.cards.add(block.expected.cards);
+    future_free.cards.subtract(less.cards);
   }
-  return room.copies(*watched_, UINT32_MAX);
+  return future_free.copies(*watched_, UINT32_MAX);
 }
 
-void AgentBlocks::update_later(Block& block) {
-  later_ -= std::uint64_t{block.count} * block.later;
-  block.later = copies_later(block, {});
-  later_ += std::uint64_t{block.count} * block.later;
+void AgentBlocks::update_future_copies(Block& block) {
+  future_copies_ -= std::uint64_t{block.count} * block.future_copies;
+  block.future_copies = future_copies_in(block, {});
+  future_copies_ += std::uint64_t{block.count} * block.future_copies;
 }
 
 void AgentBlocks::expect(std::span<const JobQueue::Share> shares) {
@@ -150,7 +151,7 @@ void AgentBlocks::expect(std::span<const JobQueue::Share> shares) {
     const std::uint32_t end = share.agent + share.agents;
     for (std::uint32_t agent = share.agent; agent < end; agent += blocks_[agent].count) {
       blocks_[agent].expected.add(share.room);
-      update_later(blocks_[agent]);
+      update_future_copies(blocks_[agent]);
     }
   }
 }
@@ -160,15 +161,15 @@ void AgentBlocks::unexpect(std::span<const JobQueue::Share> shares) {
     const std::uint32_t end = share.agent + share.agents;
     for (std::uint32_t agent = share.agent; agent < end; agent += blocks_[agent].count) {
       blocks_[agent].expected.subtract(share.room);
-      update_later(blocks_[agent]);
+      update_future_copies(blocks_[agent]);
     }
   }
 }
 
-void AgentBlocks::expect_nothing() {
+void AgentBlocks::clear_expected() {
   for (std::uint32_t agent = 0; agent < blocks_.size(); agent += blocks_[agent].count) {
     blocks_[agent].expected = {};
-    update_later(blocks_[agent]);
+    update_future_copies(blocks_[agent]);
   }
 }
 
@@ -176,18 +177,18 @@ void AgentBlocks::watch(const Need& need) {
   if (watched_ == &need) return;
   watched_ = &need;
   for (std::uint32_t agent = 0; agent < blocks_.size(); agent += blocks_[agent].count) {
-    update_later(blocks_[agent]);
+    update_future_copies(blocks_[agent]);
   }
 }
 
-std::uint64_t AgentBlocks::later_without(std::span<const JobQueue::Share> shares) const {
-  std::uint64_t left = later_;
+std::uint64_t AgentBlocks::future_copies_without(std::span<const JobQueue::Share> shares) const {
+  std::uint64_t left = future_copies_;
   for (const JobQueue::Share& share : shares) {
     const std::uint32_t end = share.agent + share.agents;
     for (std::uint32_t agent = share.agent; agent < end; agent += blocks_[agent].count) {
       const Block& block = blocks_[agent];
-      left -= std::uint64_t{block.count} * block.later;
-      left += std::uint64_t{block.count} * copies_later(block, share.room);
+      left -= std::uint64_t{block.count} * block.future_copies;
+      left += std::uint64_t{block.count} * future_copies_in(block, share.room);
     }
   }
   return left;

@@ -37,7 +37,7 @@ class AgentBlocks {
     std::uint32_t first = 0;
     std::uint32_t count = 1;
     // The number of tasks of the need given to watch() that fit on each agent at the future time.
-    std::uint32_t later = 0;
+    std::uint32_t future_copies = 0;
 
     // Returns the number of tasks of `need` that currently fit on each agent, capped at `most`.
     [[nodiscard]] std::uint32_t copies(const Need& need, std::uint32_t most = UINT32_MAX) const {
@@ -45,9 +45,9 @@ class AgentBlocks {
     }
   };
 
-  // Adds `room` to the free capacity of an agent. The agent must be known already or have the next
-  // unused number.
-  void add(std::uint32_t agent, const NodeCapacity& room, const Text& model);
+  // Adds `capacity` to the free capacity of an agent. The agent must be known already or have the
+  // next unused number.
+  void add(std::uint32_t agent, const NodeCapacity& capacity, const Text& model);
 
   // Splits blocks at both ends of the share, so that the share's agents form whole blocks.
   void cut(const JobQueue::Share& share);
@@ -61,8 +61,9 @@ class AgentBlocks {
   // Forgets a share that was passed to take(). This does not free the share's resources, because
   // its tasks can end at different times or be lost. Use release() to free them.
   void drop(const JobQueue::Share& share);
-  // Adds `room` to the free capacity of each of `agents` consecutive agents, starting at `first`.
-  void release(std::uint32_t first, std::uint32_t agents, const NodeCapacity& room);
+  // Adds `capacity` to the free capacity of each of `agents` consecutive agents, starting at
+  // `first`.
+  void release(std::uint32_t first, std::uint32_t agents, const NodeCapacity& capacity);
   // Sets the agent's free capacity to zero.
   void clear(std::uint32_t agent);
 
@@ -86,15 +87,15 @@ class AgentBlocks {
   // that.
   void expect(std::span<const JobQueue::Share> shares);
   void unexpect(std::span<const JobQueue::Share> shares);
-  void expect_nothing();
-  // Selects the need for which later() counts tasks. `need` must outlive this object. Switching to
-  // a different need requires a pass over all blocks.
+  void clear_expected();
+  // Selects the need for which future_copies() counts tasks. `need` must outlive this object.
+  // Switching to a different need requires a pass over all blocks.
   void watch(const Need& need);
   // Returns the number of tasks of the need given to watch() that fit at the future time.
-  [[nodiscard]] std::uint64_t later() const { return later_; }
-  // Returns the value that later() would have if the resources of `shares` were still in use at the
-  // future time. cut() must have been called for the shares.
-  [[nodiscard]] std::uint64_t later_without(std::span<const JobQueue::Share> shares) const;
+  [[nodiscard]] std::uint64_t future_copies() const { return future_copies_; }
+  // Returns the value that future_copies() would have if the resources of `shares` were still in
+  // use at the future time. cut() must have been called for the shares.
+  [[nodiscard]] std::uint64_t future_copies_without(std::span<const JobQueue::Share> shares) const;
 
  private:
   // An entry in the log of changes: `agents` more agents have the free capacity `free`. If `agents`
@@ -110,23 +111,24 @@ class AgentBlocks {
   void cut_at(std::uint32_t agent);
   template <class Edit>
   void edit_free(std::uint32_t first, std::uint32_t agents, Edit edit);
-  [[nodiscard]] std::uint32_t copies_later(const Block& block, const NodeCapacity& less) const;
-  void update_later(Block& block);
+  [[nodiscard]] std::uint32_t future_copies_in(const Block& block, const NodeCapacity& less) const;
+  void update_future_copies(Block& block);
 
   // The blocks, indexed by their first agent. In the entries of all other agents, only `model` is
   // valid.
   std::vector<Block> blocks_;
   // A bitmap with one bit for each agent, which is set if a block begins at that agent.
-  std::vector<std::uint64_t> firsts_;
+  std::vector<std::uint64_t> block_starts_;
   // For each agent, the number of taken shares that begin at the agent or end just before it.
   std::vector<std::uint32_t> edges_{0};
   Bits open_;  // The first agents of the blocks that have free CPUs.
   // The first agents of the blocks that may have become equal to the preceding block.
   Bits joinable_;
   std::vector<Change> changes_;  // The most recent changes, which count() applies.
-  std::uint64_t forgotten_ = 0;  // The number of older changes that were dropped from `changes_`.
+  std::uint64_t dropped_changes_ =
+      0;  // The number of older changes that were dropped from `changes_`.
   const Need* watched_ = nullptr;
-  std::uint64_t later_ = 0;
+  std::uint64_t future_copies_ = 0;
 };
 
 }  // namespace meseta

@@ -12,10 +12,10 @@ AgentClasses::AgentClasses(std::vector<Class> classes) {
 }
 
 AgentClasses::Agent AgentClasses::add_agent(AgentId id, const AgentInfo& info) {
-  const Agent made{agents_seen_++,
-                   rules_ ? rules_->class_of(rules_->site(id, info.hostname)) : find(info)};
-  agents_.insert(id, made);
-  return made;
+  const Agent agent{agents_seen_++,
+                    rules_ ? rules_->class_of(rules_->site(id, info.hostname)) : find(info)};
+  agents_.insert(id, agent);
+  return agent;
 }
 
 std::uint32_t AgentClasses::find(const AgentInfo& info) {

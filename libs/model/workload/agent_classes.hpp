@@ -19,7 +19,7 @@
 
 namespace meseta {
 
-class RuleBook;
+class PlacementLedger;
 
 class AgentClasses {
  public:
@@ -73,8 +73,8 @@ class AgentClasses {
 
   // Returns the placement rules, or null if there are none. If there are rules, an agent's hostname
   // determines its class.
-  [[nodiscard]] RuleBook* rules() const { return rules_.get(); }
-  void set_rules(std::shared_ptr<RuleBook> rules) { rules_ = std::move(rules); }
+  [[nodiscard]] PlacementLedger* rules() const { return rules_.get(); }
+  void set_rules(std::shared_ptr<PlacementLedger> rules) { rules_ = std::move(rules); }
 
  private:
   Agent add_agent(AgentId id, const AgentInfo& info);
@@ -87,7 +87,7 @@ class AgentClasses {
   std::uint32_t agents_seen_ = 0;
   PerCard per_card_;
   Pins pins_;
-  std::shared_ptr<RuleBook> rules_;
+  std::shared_ptr<PlacementLedger> rules_;
 };
 
 }  // namespace meseta

@@ -8,12 +8,12 @@ Time JobRunner::AllOffers::act(Calls& calls) {
   if (!calls.subscribed()) return kTimeMax;
   runner_.update_undecided();
   const Time next = hold_all(calls);
-  return std::min(next, runner_.update_patience());
+  return std::min(next, runner_.update_idle_timeout());
 }
 
 Time JobRunner::AllOffers::hold_all(Calls& calls) {
   if (waiting().empty() && runner_.running_ == 0 && runner_.replay_.exhausted()) {
-    give_back(calls);
+    decline_all(calls);
     runner_.want_offers(false, false, calls);
     return kTimeMax;
   }

@@ -55,23 +55,24 @@ void JobRunner::AllottedJobs::send_starts(Calls& calls) {
     task.away = placed.tasks.front()->away;
     for (const JobPieces::Piece& piece : placed.pieces.all()) {
       AllotmentPart& part = call.parts.emplace_back(part_of(job, piece));
-      task.resources = with_cards(plain, piece.room.cards);
+      task.resources = with_cards(plain, piece.capacity.cards);
       part.task = make_ref(TaskInfo(task));
-      part.resources = with_cards(times(plain, piece.each), piece.room.cards);
-      use(job, piece, 1);
+      part.resources = with_cards(times(plain, piece.tasks_per_agent), piece.capacity.cards);
+      update_usage(job, piece, 1);
       for (std::uint32_t agent = piece.agent; agent < piece.agent + piece.agents; ++agent) {
         held().take(agent, call.offers);
-        meet(agent);
+        add_agent(agent);
       }
     }
   }
-  asked_.push_back({.jobs = std::exchange(unsent_, {}), .failed = {}});
+  pending_.push_back({.jobs = std::exchange(unsent_, {}), .failed = {}});
   calls.allot(std::move(call));
 }
 
 AllotmentPart JobRunner::AllottedJobs::part_of(const Job& job,
                                                const JobPieces::Piece& piece) const {
-  AllotmentPart part{.agents = {}, .tasks = piece.each, .job = job.entry.id, .first = piece.task};
+  AllotmentPart part{
+      .agents = {}, .tasks = piece.tasks_per_agent, .job = job.entry.id, .first = piece.task};
   part.agents.reserve(piece.agents);
   const HeldOffers& offers = held();
   for (std::uint32_t i = 0; i < piece.agents; ++i)
@@ -79,19 +80,19 @@ AllotmentPart JobRunner::AllottedJobs::part_of(const Job& job,
   return part;
 }
 
-void JobRunner::AllottedJobs::use(const Job& job, const JobPieces::Piece& piece,
-                                  std::int64_t sign) {
+void JobRunner::AllottedJobs::update_usage(const Job& job, const JobPieces::Piece& piece,
+                                           std::int64_t sign) {
   HeldOffers& offers = held();
   const Need& need = need_of(job.entry);
   for (std::uint32_t agent = piece.agent; agent < piece.agent + piece.agents; ++agent) {
-    offers.use(agent, need, sign * piece.each);
+    offers.use(agent, need, sign * piece.tasks_per_agent);
   }
 }
 
 void JobRunner::AllottedJobs::on_allotted(const Allotted& answer, Calls& calls) {
-  CHECK(!asked_.empty());
-  Asked asked = std::move(asked_.front());
-  asked_.pop_front();
+  CHECK(!pending_.empty());
+  PendingAllot asked = std::move(pending_.front());
+  pending_.pop_front();
   auto refusal = answer.refusals.begin();
   std::size_t parts = 0;
   for (Placed& placed : asked.jobs) {
@@ -101,15 +102,16 @@ void JobRunner::AllottedJobs::on_allotted(const Allotted& answer, Calls& calls) 
     TaskState state = TaskState::Error;
     for (; refusal != answer.refusals.end() && refusal->part < parts; ++refusal) {
       const JobPieces::Piece& piece = pieces[refusal->part - first_part];
-      refused.push_back({piece.task + refusal->agent * piece.each, piece.each});
+      refused.push_back(
+          {piece.task + refusal->agent * piece.tasks_per_agent, piece.tasks_per_agent});
       state = refusal->state;
     }
     Job& job = runner_.jobs_[placed.job];
     const std::uint32_t tasks = take_refused(placed, refused, state);
     // These agents were lost after the call was sent. The tasks do not start there, even if the
     // agents have returned since.
-    for (const JobPieces::Piece& piece : JobPieces(placed.pieces).take_out(asked.failed)) {
-      give_up(piece.agent);
+    for (const JobPieces::Piece& piece : JobPieces(placed.pieces).take_on_agents(asked.failed)) {
+      lose_agent(piece.agent);
     }
     if (!pieces.empty()) run(std::move(placed));
     if (tasks > 0) end_tasks(job, tasks, {state}, calls);
@@ -122,10 +124,10 @@ std::uint32_t JobRunner::AllottedJobs::take_refused(Placed& placed,
   const Job& job = runner_.jobs_[placed.job];
   std::uint32_t tasks = 0;
   for (const JobPieces::Piece& piece : placed.pieces.take_tasks(refused)) {
-    use(job, piece, -1);
+    update_usage(job, piece, -1);
     unbook(job, piece);
-    tasks += piece.each;
-    for (std::uint32_t i = 0; runner_.census().follows_tasks() && i < piece.each; ++i) {
+    tasks += piece.tasks_per_agent;
+    for (std::uint32_t i = 0; runner_.census().follows_tasks() && i < piece.tasks_per_agent; ++i) {
       runner_.census().refused(runner_.options().framework, *placed.tasks.at(piece.task + i),
                                state);
     }
@@ -162,7 +164,7 @@ void JobRunner::AllottedJobs::end_allotment(const Job& job, const JobPieces& pie
   EndAllotment call{.parts = {}, .state = state};
   for (const JobPieces::Piece& piece : pieces.all()) {
     unbook(job, piece);
-    use(job, piece, -1);
+    update_usage(job, piece, -1);
     call.parts.push_back(part_of(job, piece));
   }
   calls.end_allotment(std::move(call));
@@ -183,7 +185,7 @@ void JobRunner::AllottedJobs::announce_end(const Job& job, const JobPieces& piec
 }
 
 void JobRunner::AllottedJobs::on_computer_ended(AgentId agent) {
-  for (Asked& asked : asked_) asked.failed.insert(number_of(agent));
+  for (PendingAllot& asked : pending_) asked.failed.insert(number_of(agent));
   WholeJobs::on_computer_ended(agent);
 }
 
@@ -192,13 +194,13 @@ void JobRunner::AllottedJobs::on_silenced(const std::set<std::uint32_t>& agents)
 }
 
 void JobRunner::AllottedJobs::on_agent_failed(AgentId agent, Calls& calls) {
-  give_up(number_of(agent));
+  lose_agent(number_of(agent));
   lose_silent_tasks(number_of(agent), calls);
 }
 
 // The master has already ended this part of the allotment, so no EndAllotment is needed.
 void JobRunner::AllottedJobs::release_lost(const Job& job, const JobPieces::Piece& piece) {
-  use(job, piece, -1);
+  update_usage(job, piece, -1);
 }
 
 void JobRunner::AllottedJobs::on_preempted(const AllotmentPreempted& message) {
@@ -219,8 +221,8 @@ void JobRunner::AllottedJobs::on_preempted(const AllotmentPreempted& message) {
     const End how = killed ? End{TaskState::Lost, true} : End{run->state};
     JobPieces taken(run->pieces.take_tasks(JobHost::spans_of(victims)));
     victims_.emplace(dead + delays().dead, Victims{id, how, std::move(taken)});
-    if (const std::shared_ptr<JobHost> its = host()) {
-      its->preempt(id, victims, dead - now(), killed ? TaskState::Killed : run->state);
+    if (const std::shared_ptr<JobHost> job_host = host()) {
+      job_host->preempt(id, victims, dead - now(), killed ? TaskState::Killed : run->state);
     }
   }
 }

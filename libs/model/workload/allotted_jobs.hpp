@@ -46,7 +46,7 @@ class JobRunner::AllottedJobs final : public WholeJobs {
  private:
   // An Allot call that the master has not answered yet. The call has one AllotmentPart for each
   // JobPieces::Piece of its jobs.
-  struct Asked {
+  struct PendingAllot {
     std::vector<Placed> jobs;
     // The agents whose machine has gone down since the call was sent.
     std::set<std::uint32_t> failed;
@@ -69,7 +69,7 @@ class JobRunner::AllottedJobs final : public WholeJobs {
   [[nodiscard]] AllotmentPart part_of(const Job& job, const JobPieces::Piece& piece) const;
   // Records in HeldOffers that the piece's tasks start to use their agents (`sign` is 1) or stop
   // using them (`sign` is -1).
-  void use(const Job& job, const JobPieces::Piece& piece, std::int64_t sign);
+  void update_usage(const Job& job, const JobPieces::Piece& piece, std::int64_t sign);
   // Removes the tasks that the master refused from `placed`, and returns their number.
   std::uint32_t take_refused(Placed& placed, std::span<const JobPieces::Span> refused,
                              TaskState state);
@@ -80,7 +80,7 @@ class JobRunner::AllottedJobs final : public WholeJobs {
   void end_due_victims(Calls& calls);
 
   std::vector<Placed> unsent_;
-  std::deque<Asked> asked_;  // The Allot calls that await an answer, oldest first.
+  std::deque<PendingAllot> pending_;  // The Allot calls that await an answer, oldest first.
   // The preempted tasks, keyed by the time at which their next step is due.
   std::multimap<Time, Victims> victims_;
 };

@@ -73,7 +73,10 @@ class Census {
   enum class Wish : std::uint8_t { Submitted, Withdrawn };
 
   explicit Census(std::uint32_t frameworks)
-      : of_(frameworks), busy_of_(frameworks), stuck_of_(frameworks), removed_of_(frameworks) {}
+      : counts_of_(frameworks),
+        busy_of_(frameworks),
+        stuck_of_(frameworks),
+        removed_of_(frameworks) {}
   virtual ~Census() = default;
 
   void subscribed(std::uint32_t framework, FrameworkId id) { framework_of_[id] = framework; }
@@ -128,7 +131,7 @@ class Census {
   }
 
   [[nodiscard]] const Counts& total() const { return total_; }
-  [[nodiscard]] const Counts& of(std::uint32_t framework) const { return of_[framework]; }
+  [[nodiscard]] const Counts& of(std::uint32_t framework) const { return counts_of_[framework]; }
   // Returns true if no framework is busy, so that no task can change its state any more.
   [[nodiscard]] bool over() const { return busy_ == 0; }
   [[nodiscard]] std::uint32_t busy() const { return busy_; }
@@ -168,11 +171,11 @@ class Census {
   template <class Change>
   void change(std::uint32_t framework, Change change) {
     change(total_);
-    change(of_[framework]);
+    change(counts_of_[framework]);
   }
 
   Counts total_;
-  std::vector<Counts> of_;
+  std::vector<Counts> counts_of_;
   std::vector<bool> busy_of_;
   std::vector<bool> stuck_of_;
   std::vector<bool> removed_of_;

@@ -55,8 +55,8 @@ CustomPolicy make_policy_with(const std::string& name, Parameters& parameters) {
 
 std::unique_ptr<SchedulerPolicy> make_custom_policy(const std::string& name) {
   Parameters none;
-  CustomPolicy made = make_policy_with(name, none);
-  auto* const policy = std::get_if<std::unique_ptr<SchedulerPolicy>>(&made);
+  CustomPolicy custom = make_policy_with(name, none);
+  auto* const policy = std::get_if<std::unique_ptr<SchedulerPolicy>>(&custom);
   return policy == nullptr ? nullptr : std::move(*policy);
 }
 

@@ -16,23 +16,23 @@ constexpr std::int64_t kOfferedMemMin = 32'000;
 
 std::uint32_t HeldOffers::add(const Offer& offer) {
   const auto [agent, agent_class] = classes_.agent(offer.agent, *offer.info);
-  if (agent >= books_.size()) {
-    books_.resize(std::size_t{agent} + 1);
-    rooms_.resize(books_.size());
+  if (agent >= ledgers_.size()) {
+    ledgers_.resize(std::size_t{agent} + 1);
+    capacities_.resize(ledgers_.size());
   }
-  Book& book = books_[agent];
+  AgentLedger& book = ledgers_[agent];
   if (!book.id.valid()) {
     const NodeCapacity total = NodeCapacity::of(offer.info->resources);
     book = {.id = offer.agent, .agent_class = agent_class, .total = {total.cpus, total.mem}};
     book.expected = book.total;
-    rooms_[agent].model = classes_.model(agent_class);
-    if (classes_.rules() != nullptr) rooms_[agent].site = classes_.rules()->site(offer.agent);
+    capacities_[agent].model = classes_.model(agent_class);
+    if (classes_.rules() != nullptr) capacities_[agent].site = classes_.rules()->site(offer.agent);
   }
   book.offers.push_back({offer.id, NodeCapacity::of(offer.resources)});
   list({offer.id, agent});
-  rooms_[agent].free.add(book.offers.back().room);
-  rooms_[agent].spare = {};
-  review(agent);
+  capacities_[agent].free.add(book.offers.back().capacity);
+  capacities_[agent].spare = {};
+  update_expected(agent);
   return agent;
 }
 
@@ -48,7 +48,7 @@ void HeldOffers::list(Listed offer) {
 }
 
 bool HeldOffers::holds(const Listed& offer) const {
-  const std::vector<Held>& offers = books_[offer.agent].offers;
+  const std::vector<Held>& offers = ledgers_[offer.agent].offers;
   return std::any_of(offers.begin(), offers.end(),
                      [&](const Held& one) { return one.id == offer.id; });
 }
@@ -59,30 +59,30 @@ std::optional<std::uint32_t> HeldOffers::rescind(OfferId offer) {
   if (found == listed_.end() || found->id != offer || !holds(*found)) return std::nullopt;
   const std::uint32_t agent = found->agent;
   --count_;
-  std::vector<Held>& offers = books_[agent].offers;
+  std::vector<Held>& offers = ledgers_[agent].offers;
   const auto held =
       std::find_if(offers.begin(), offers.end(), [&](const Held& one) { return one.id == offer; });
-  rooms_[agent].free.subtract(held->room);
+  capacities_[agent].free.subtract(held->capacity);
   offers.erase(held);
-  review(agent);
+  update_expected(agent);
   return agent;
 }
 
 std::vector<OfferId> HeldOffers::take(std::uint32_t agent) {
   std::vector<OfferId> ids;
-  ids.reserve(books_[agent].offers.size());
+  ids.reserve(ledgers_[agent].offers.size());
   take(agent, ids);
   return ids;
 }
 
 void HeldOffers::take(std::uint32_t agent, std::vector<OfferId>& ids) {
-  for (const Held& held : books_[agent].offers) ids.push_back(held.id);
-  count_ -= books_[agent].offers.size();
-  books_[agent].offers.clear();
-  JobQueue::Agent& room = rooms_[agent];
-  if (room.free.cpus == 0) room.spare.add(room.free);
-  room.free = {};
-  review(agent);
+  for (const Held& held : ledgers_[agent].offers) ids.push_back(held.id);
+  count_ -= ledgers_[agent].offers.size();
+  ledgers_[agent].offers.clear();
+  JobQueue::Agent& capacity = capacities_[agent];
+  if (capacity.free.cpus == 0) capacity.spare.add(capacity.free);
+  capacity.free = {};
+  update_expected(agent);
 }
 
 std::vector<OfferId> HeldOffers::take_all() {
@@ -96,25 +96,25 @@ std::vector<OfferId> HeldOffers::take_all() {
 }
 
 void HeldOffers::use(std::uint32_t agent, const Need& need, std::int64_t tasks) {
-  Book& book = books_[agent];
+  AgentLedger& book = ledgers_[agent];
   book.tasks += tasks;
   book.used.cpus += need.cpus * tasks;
   book.used.mem += need.mem * tasks;
-  review(agent);
+  update_expected(agent);
 }
 
 void HeldOffers::write_off() {
-  for (std::uint32_t agent = 0; agent < books_.size(); ++agent) {
-    books_[agent].expected = {};
-    review(agent);
-    books_[agent].owes = false;
+  for (std::uint32_t agent = 0; agent < ledgers_.size(); ++agent) {
+    ledgers_[agent].expected = {};
+    update_expected(agent);
+    ledgers_[agent].awaits_offer = false;
   }
-  owing_ = 0;
+  awaiting_offers_ = 0;
 }
 
-void HeldOffers::review(std::uint32_t agent) {
-  Book& book = books_[agent];
-  const NodeCapacity& free = rooms_[agent].free;
+void HeldOffers::update_expected(std::uint32_t agent) {
+  AgentLedger& book = ledgers_[agent];
+  const NodeCapacity& free = capacities_[agent].free;
   const Amounts has{free.cpus + book.used.cpus, free.mem + book.used.mem};
   book.expected = {std::clamp(has.cpus, book.expected.cpus, book.total.cpus),
                    std::clamp(has.mem, book.expected.mem, book.total.mem)};
@@ -122,8 +122,8 @@ void HeldOffers::review(std::uint32_t agent) {
   // is still in transit.
   const bool owes = has.cpus != book.expected.cpus || has.mem > book.total.mem ||
                     has.mem + kOfferedMemMin <= book.expected.mem;
-  if (owes != book.owes) owes ? ++owing_ : --owing_;
-  book.owes = owes;
+  if (owes != book.awaits_offer) owes ? ++awaiting_offers_ : --awaiting_offers_;
+  book.awaits_offer = owes;
 }
 
 }  // namespace meseta

@@ -39,25 +39,25 @@ class HeldOffers {
   void use(std::uint32_t agent, const Need& need, std::int64_t tasks);
 
   [[nodiscard]] bool empty() const { return count_ == 0; }
-  [[nodiscard]] bool complete() const { return !books_.empty() && owing_ == 0; }
+  [[nodiscard]] bool complete() const { return !ledgers_.empty() && awaiting_offers_ == 0; }
   // Stops waiting for released resources that have not been offered again, so that the view counts
   // as complete.
   void write_off();
 
-  [[nodiscard]] std::span<JobQueue::Agent> agents() { return rooms_; }
-  [[nodiscard]] AgentId id(std::uint32_t agent) const { return books_[agent].id; }
+  [[nodiscard]] std::span<JobQueue::Agent> agents() { return capacities_; }
+  [[nodiscard]] AgentId id(std::uint32_t agent) const { return ledgers_[agent].id; }
   [[nodiscard]] std::uint32_t agent_class(std::uint32_t agent) const {
-    return books_[agent].agent_class;
+    return ledgers_[agent].agent_class;
   }
   // Returns true if the framework holds an offer from the agent or has a task on it.
   [[nodiscard]] bool has(std::uint32_t agent) const {
-    return !books_[agent].offers.empty() || books_[agent].tasks > 0;
+    return !ledgers_[agent].offers.empty() || ledgers_[agent].tasks > 0;
   }
 
  private:
   struct Held {
     OfferId id;
-    NodeCapacity room;
+    NodeCapacity capacity;
   };
   struct Listed {
     OfferId id;
@@ -67,7 +67,7 @@ class HeldOffers {
     std::int64_t cpus = 0;
     std::int64_t mem = 0;
   };
-  struct Book {
+  struct AgentLedger {
     AgentId id;  // Invalid until the agent's first offer arrives.
     std::uint32_t agent_class = 0;
     std::vector<Held> offers;
@@ -75,22 +75,22 @@ class HeldOffers {
     Amounts used;
     Amounts expected;
     Amounts total;
-    bool owes = false;
+    bool awaits_offer = false;
   };
 
   void list(Listed offer);
   [[nodiscard]] bool holds(const Listed& offer) const;
-  void review(std::uint32_t agent);
+  void update_expected(std::uint32_t agent);
 
   AgentClasses& classes_;
-  std::vector<JobQueue::Agent> rooms_;
-  std::vector<Book> books_;
+  std::vector<JobQueue::Agent> capacities_;
+  std::vector<AgentLedger> ledgers_;
   // The offers with their agents, sorted by offer id. The list can contain offers that are not held
   // any more, which are purged from time to time.
   std::vector<Listed> listed_;
   std::size_t count_ = 0;  // The number of held offers.
   // The number of agents that have released resources which have not been offered again yet.
-  std::uint32_t owing_ = 0;
+  std::uint32_t awaiting_offers_ = 0;
 };
 
 }  // namespace meseta

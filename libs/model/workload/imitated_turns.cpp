@@ -9,7 +9,7 @@
 
 namespace meseta {
 
-Time JobRunner::ImitatedTurns::act(Calls& calls) {
+Time JobRunner::SimulatedOfferTurns::act(Calls& calls) {
   if (!std::exchange(asked_, true)) ask_for_limit(calls);
   if (!calls.subscribed()) return kTimeMax;
   if (idle_turn_ != kTimeMax) {
@@ -19,24 +19,24 @@ Time JobRunner::ImitatedTurns::act(Calls& calls) {
   return take_turns(calls);
 }
 
-void JobRunner::ImitatedTurns::on_session() {
+void JobRunner::SimulatedOfferTurns::on_session() {
   TurnTaker::on_session();
   idle_turn_ = kTimeMax;
 }
 
 // Jobs that have been waiting for the first offers are tried immediately, so that they do not also
 // have to wait for a turn.
-void JobRunner::ImitatedTurns::on_offers(std::span<const Offer> offers, Calls& calls) {
+void JobRunner::SimulatedOfferTurns::on_offers(std::span<const Offer> offers, Calls& calls) {
   offers_.hold(offers, calls);
   first_try_ = first_try_ || !offers.empty();
 }
 
-bool JobRunner::ImitatedTurns::decide(bool turn_ends, Calls& calls) {
+bool JobRunner::SimulatedOfferTurns::decide(bool turn_ends, Calls& calls) {
   const bool first_try = std::exchange(first_try_, false);
   const bool released = offers_.take_released();
   listens_ = listens_ || first_try;
   const bool is_offered =
-      !waiting().empty() && listens_ && (first_try || released) && has_free_room();
+      !waiting().empty() && listens_ && (first_try || released) && has_free_capacity();
   if (is_offered) listens_ = false;
   if (in_turn() || (is_offered && first_try)) return runner_.start_jobs(turn_ends, calls);
   runner_.changed_ = false;
@@ -44,14 +44,14 @@ bool JobRunner::ImitatedTurns::decide(bool turn_ends, Calls& calls) {
          runner_.start_only(*waiting().begin(), calls);
 }
 
-void JobRunner::ImitatedTurns::on_turn(bool, Calls&) { idle_turn_ = kTimeMax; }
+void JobRunner::SimulatedOfferTurns::on_turn(bool, Calls&) { idle_turn_ = kTimeMax; }
 
-Time JobRunner::ImitatedTurns::on_pause(Pause pause, Calls&) {
+Time JobRunner::SimulatedOfferTurns::on_pause(Pause pause, Calls&) {
   if (waiting().empty()) {
     listens_ = false;
     idle_turn_ = kTimeMax;
   } else if (pause.turn_ended) {
-    listens_ = !has_free_room();
+    listens_ = !has_free_capacity();
     idle_turn_ = listens_ ? kTimeMax : next_turn(now() + runner_.options().refuse);
   } else if (pause.wants_turn) {
     idle_turn_ = kTimeMax;
@@ -59,7 +59,7 @@ Time JobRunner::ImitatedTurns::on_pause(Pause pause, Calls&) {
   return now();
 }
 
-void JobRunner::ImitatedTurns::ask_for_limit(Calls& calls) {
+void JobRunner::SimulatedOfferTurns::ask_for_limit(Calls& calls) {
   CHECK(runner_.demands().size() == 1);
   RoleDemand all =
       Requests(terms().role, kOfferCopiesMax, runner_.demands()).take().value_or(RoleDemand{});
@@ -69,7 +69,7 @@ void JobRunner::ImitatedTurns::ask_for_limit(Calls& calls) {
 
 // Advances `idle_turn_` to the start of the turn that would be in progress now. Between two turns,
 // advances it to the start of the next turn.
-void JobRunner::ImitatedTurns::skip_idle_turns() {
+void JobRunner::SimulatedOfferTurns::skip_idle_turns() {
   if (now() < idle_turn_) return;
   const Duration period =
       next_turn(idle_turn_ + terms().gathering + runner_.options().refuse) - idle_turn_;
@@ -78,7 +78,7 @@ void JobRunner::ImitatedTurns::skip_idle_turns() {
   if (since >= terms().gathering) idle_turn_ = idle_turn_ + period;
 }
 
-bool JobRunner::ImitatedTurns::has_free_room() const {
+bool JobRunner::SimulatedOfferTurns::has_free_capacity() const {
   JobQueue::Count count;
   offers_.blocks()->count(runner_.queue_.need(0), count);
   return count.copies > 0;

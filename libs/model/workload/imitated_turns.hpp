@@ -1,5 +1,5 @@
-// ImitatedTurns is the OfferCollector that is used with OwnOffers when the framework has a quota
-// limit. See Terms::alone.
+// SimulatedOfferTurns is the OfferCollector that is used with OwnOffers when the framework has a
+// quota limit. See Terms::alone.
 //
 // It sends one demand for as many tasks as the limit allows, and keeps the resulting offers. To
 // imitate the timing of OfferTurns, it starts jobs only at the times when OfferTurns would hold
@@ -23,10 +23,10 @@
 
 namespace meseta {
 
-class JobRunner::ImitatedTurns final : public TurnTaker {
+class JobRunner::SimulatedOfferTurns final : public TurnTaker {
  public:
   // `offers` must outlive this object. All tasks of the runner must have the same demand.
-  ImitatedTurns(JobRunner& runner, OwnOffers& offers) : TurnTaker(runner), offers_(offers) {}
+  SimulatedOfferTurns(JobRunner& runner, OwnOffers& offers) : TurnTaker(runner), offers_(offers) {}
 
   [[nodiscard]] Time act(Calls& calls) override;
   void on_session() override;
@@ -39,7 +39,7 @@ class JobRunner::ImitatedTurns final : public TurnTaker {
 
   void ask_for_limit(Calls& calls);
   void skip_idle_turns();
-  [[nodiscard]] bool has_free_room() const;
+  [[nodiscard]] bool has_free_capacity() const;
 
   OwnOffers& offers_;
   // The start of the first turn that is being skipped because it would decide nothing. kTimeMax if

@@ -14,11 +14,11 @@ void end_wait_of_task(JobBook::Job& job, Time now) {
 }  // namespace
 
 void JobBook::task_waits(std::uint32_t job, Time now) {
-  Job& its = jobs_[job];
-  if (its.waiting++ > 0) return;
-  its.requeued = its.requeued || its.launched != kTimeMax;
-  its.launched = kTimeMax;
-  its.since = now;
+  Job& entry = jobs_[job];
+  if (entry.waiting++ > 0) return;
+  entry.requeued = entry.requeued || entry.launched != kTimeMax;
+  entry.launched = kTimeMax;
+  entry.since = now;
 }
 
 void JobBook::task_launched(std::uint32_t job, Time now) {

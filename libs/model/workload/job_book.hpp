@@ -65,11 +65,11 @@ class JobBook {
 
   // Lets `chains` decide when this framework's jobs are submitted. `framework` is the framework's
   // index.
-  void follow(std::shared_ptr<JobChains> chains, std::uint32_t framework) {
+  void set_chains(std::shared_ptr<JobChains> chains, std::uint32_t framework) {
     chains_ = std::move(chains);
     framework_ = framework;
   }
-  // Returns the object given to follow(), or null if follow() was not called.
+  // Returns the object given to set_chains(), or null if set_chains() was not called.
   [[nodiscard]] JobChains* chains() const { return chains_.get(); }
   [[nodiscard]] std::uint32_t framework() const { return framework_; }
 

@@ -31,7 +31,7 @@ void JobChains::add(std::span<const TraceJob> jobs, std::span<const Selection> s
       for (const std::uint32_t other : job.after) {
         const std::uint32_t before = node_of[other];
         if (before == kNone) continue;
-        graph_.nodes[before].followers.push_back(node);
+        graph_.nodes[before].dependents.push_back(node);
         ++progress_[node].awaited;
       }
       if (progress_[node].awaited == 0) member.released.emplace(job.submit, node);
@@ -40,7 +40,7 @@ void JobChains::add(std::span<const TraceJob> jobs, std::span<const Selection> s
   }
 }
 
-void JobChains::look(std::uint32_t framework, Duration now) {
+void JobChains::poll(std::uint32_t framework, Duration now) {
   Member& member = members_.at(framework);
   for (const std::uint32_t node : member.unseen) release(node, now);
   member.unseen.clear();
@@ -78,8 +78,8 @@ void JobChains::task_ended(std::uint32_t framework, std::uint32_t position, Dura
   now = std::max(now, since);  // The clock may have been set back.
   last_end_ = std::max(last_end_, now);
   JobGraph::Node& ended = graph_.nodes[node];
-  ended.runs = std::min(ended.runs, now - since);
-  for (const std::uint32_t next : ended.followers) {
+  ended.duration = std::min(ended.duration, now - since);
+  for (const std::uint32_t next : ended.dependents) {
     if (--progress_[next].awaited > 0) continue;
     progress_[next].framework == framework ? release(next, now) : release_for_other(next);
   }
@@ -92,13 +92,13 @@ void JobChains::release(std::uint32_t node, Duration now) {
 }
 
 // Releases a job that belongs to another framework. That framework is marked as busy, so that the
-// run does not end before the framework has called look().
+// run does not end before the framework has called poll().
 void JobChains::release_for_other(std::uint32_t node) {
   const std::uint32_t other = progress_[node].framework;
   const auto is_other = [&](const Census::Removal& removal) { return removal.framework == other; };
   if (std::any_of(census_.removals().begin(), census_.removals().end(), is_other)) return;
   std::vector<std::uint32_t>& unseen = members_.at(other).unseen;
-  if (unseen.empty()) unaware_.push_back(other);
+  if (unseen.empty()) frameworks_to_wake_.push_back(other);
   unseen.push_back(node);
   census_.busy(other, true);
   census_.stuck(other, false);

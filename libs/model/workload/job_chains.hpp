@@ -8,7 +8,7 @@
 //    own framework, or else for the copy in the first framework that runs the job. A dependency on
 //    a job that no framework runs is ignored.
 // 3. Frameworks send no messages to each other. When one framework releases a job of another, the
-//    backend must wake the other framework. See take_unaware().
+//    backend must wake the other framework. See take_frameworks_to_wake().
 // 4. Held jobs do not make a framework busy, so a job that never runs does not prolong the run.
 //
 // All times are measured from the start of the run, on the framework's clock.
@@ -53,10 +53,12 @@ class JobChains {
 
   // Makes the framework's jobs that other frameworks have released since the last call available
   // for submission.
-  void look(std::uint32_t framework, Duration now);
-  // Returns the frameworks that must be woken to call look(), because another framework has
+  void poll(std::uint32_t framework, Duration now);
+  // Returns the frameworks that must be woken to call poll(), because another framework has
   // released one of their jobs. The call clears the list.
-  [[nodiscard]] std::vector<std::uint32_t> take_unaware() { return std::exchange(unaware_, {}); }
+  [[nodiscard]] std::vector<std::uint32_t> take_frameworks_to_wake() {
+    return std::exchange(frameworks_to_wake_, {});
+  }
   [[nodiscard]] std::optional<Duration> next_submit(std::uint32_t framework) const;
   // Takes the job that next_submit() refers to, and returns its position in the framework's
   // Selection::which.
@@ -81,7 +83,7 @@ class JobChains {
     // The first of the framework's graph nodes, which are numbered consecutively.
     std::uint32_t first = 0;
     std::priority_queue<Timed, std::vector<Timed>, std::greater<>> released;
-    // The nodes that other frameworks have released, and that look() has not handled yet.
+    // The nodes that other frameworks have released, and that poll() has not handled yet.
     std::vector<std::uint32_t> unseen;
   };
 
@@ -93,7 +95,7 @@ class JobChains {
   JobGraph graph_;
   std::vector<Progress> progress_;
   std::map<std::uint32_t, Member> members_;  // The state of each framework, by framework index.
-  std::vector<std::uint32_t> unaware_;
+  std::vector<std::uint32_t> frameworks_to_wake_;
   Duration last_end_;
 };
 

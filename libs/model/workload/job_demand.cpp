@@ -29,12 +29,12 @@ void JobRunner::JobDemand::on_session() {
   idle_since_ = kTimeMax;
 }
 
-void JobRunner::JobDemand::on_dequeued(const JobQueue::Job& job) { set_aside_.erase(job.id); }
+void JobRunner::JobDemand::on_dequeued(const JobQueue::Job& job) { skipped_.erase(job.id); }
 
 void JobRunner::JobDemand::on_offers(std::span<const Offer> offers, Calls& calls) {
   Decline decline{.refuse = Duration{}};
   for (const Offer& offer : offers) {
-    const bool asked = asked_ && request_.demand_of(offer) == asked_->need;
+    const bool asked = requested_job_ && request_.demand_of(offer) == requested_job_->need;
     if (asked) {
       held().add(offer);
     } else {
@@ -49,22 +49,23 @@ std::optional<JobQueue::Job> JobRunner::JobDemand::next_job(Time& changes) const
     if (now() < end) changes = std::min(changes, end);
     return now() < end;
   };
-  if (before(rests_until_)) return std::nullopt;
+  if (before(paused_until_)) return std::nullopt;
   for (const JobQueue::Job& job : waiting()) {
-    if (set_aside_.contains(job.id)) continue;
-    const Job& its = runner_.jobs_[job.id];
-    if (terms().lends && before(its.since + pause_after(its.preemptions))) continue;
+    if (skipped_.contains(job.id)) continue;
+    const Job& state = runner_.jobs_[job.id];
+    if (terms().lends && before(state.since + pause_after(state.preemptions))) continue;
     return runner_.exceeds_limits(job, runner_.used_) ? std::nullopt : std::optional(job);
   }
   return std::nullopt;
 }
 
 void JobRunner::JobDemand::ask_for(std::optional<JobQueue::Job> job, Calls& calls) {
-  const bool same = job && asked_ && job->id == asked_->id;
+  const bool same = job && requested_job_ && job->id == requested_job_->id;
   if (!same) {
-    for (std::uint32_t i = 0; asked_ && i < asked_->tasks; ++i) request_.withdrawn(asked_->need);
+    for (std::uint32_t i = 0; requested_job_ && i < requested_job_->tasks; ++i)
+      request_.withdrawn(requested_job_->need);
     for (std::uint32_t i = 0; job && i < job->tasks; ++i) request_.submitted(job->need);
-    asked_ = job;
+    requested_job_ = job;
     idle_since_ = kTimeMax;
   }
   std::vector<OfferId> unwanted;
@@ -78,21 +79,22 @@ void JobRunner::JobDemand::ask_for(std::optional<JobQueue::Job> job, Calls& call
 }
 
 void JobRunner::JobDemand::ask_by_rules(Calls& calls) {
-  const CountedShape copies = allowed_copies(*asked_);
+  const CountedShape copies = allowed_copies(*requested_job_);
   if (auto demand = request_.take()) {
-    ruled_ = *std::move(demand);
-  } else if (ruled_.shapes[0].count == copies.count && *ruled_.shapes[0].shape == *copies.shape) {
+    rules_demand_ = *std::move(demand);
+  } else if (rules_demand_.shapes[0].count == copies.count &&
+             *rules_demand_.shapes[0].shape == *copies.shape) {
     return;
   }
-  ruled_.shapes = {copies};
-  calls.request(ruled_);
+  rules_demand_.shapes = {copies};
+  calls.request(rules_demand_);
 }
 
 // Returns the shape and the number of tasks to request for `job` under placement rules. The count
 // covers the tasks that fit into the held offers, plus the missing tasks. The shape is limited to
 // the agents that the rules would allow once the tasks in the held offers were launched.
 CountedShape JobRunner::JobDemand::allowed_copies(const JobQueue::Job& job) {
-  RuleBook& book = *rules();
+  PlacementLedger& book = *rules();
   const Need& need = runner_.queue_.need(job.need);
   // Pairs of an agent's site and the number of tasks that fit into its held offers.
   std::vector<std::pair<std::uint32_t, std::uint32_t>> unused;
@@ -122,7 +124,7 @@ CountedShape JobRunner::JobDemand::allowed_copies(const JobQueue::Job& job) {
           book.choice(open, static_cast<std::uint64_t>(now().ns / book.turn().ns)).groups) {
     shape.constraints = *std::move(groups);
     const std::uint32_t missing = job.tasks - static_cast<std::uint32_t>(booked.size());
-    count += book.goes_singly(need.kind) ? std::min(missing, 1U) : missing;
+    count += book.is_placed_singly(need.kind) ? std::min(missing, 1U) : missing;
   } else {
     count = 0;
   }
@@ -130,31 +132,31 @@ CountedShape JobRunner::JobDemand::allowed_copies(const JobQueue::Job& job) {
 }
 
 Time JobRunner::JobDemand::act(Calls& calls) {
-  const bool queued = asked_ && runner_.jobs_[asked_->id].stage == Stage::Queued;
+  const bool queued = requested_job_ && runner_.jobs_[requested_job_->id].stage == Stage::Queued;
   // Placement rules also count the tasks of other frameworks, and no event reports changes to those
   // tasks. So with rules, try again on every call.
   const bool ruled = rules() != nullptr;
   const bool looks = std::exchange(runner_.changed_, false) || ruled;
-  if (looks && queued && !held().empty() && runner_.start_only(*asked_, calls))
+  if (looks && queued && !held().empty() && runner_.start_only(*requested_job_, calls))
     idle_since_ = kTimeMax;
   // Each framework has a different timeout, so that frameworks that block each other do not all
   // decline their offers at the same time.
   const Duration patience = kPatience + terms().gathering * 2 * terms().turn;
   if (queued && idle_since_ <= now() - patience) {
-    set_aside_.insert(asked_->id);
-    rests_until_ = kTimeMax;
+    skipped_.insert(requested_job_->id);
+    paused_until_ = kTimeMax;
   }
-  rests_until_ = std::min(rests_until_, now() + terms().gathering);
-  if (set_aside_.size() == waiting().size()) {
-    set_aside_.clear();
+  paused_until_ = std::min(paused_until_, now() + terms().gathering);
+  if (skipped_.size() == waiting().size()) {
+    skipped_.clear();
     runner_.tried_ = true;
   }
   Time next = kTimeMax;
   ask_for(next_job(next), calls);
   runner_.want_offers(true, false, calls);
-  if (ruled && asked_) next = std::min(next, now() + RuleBook::kLook);
+  if (ruled && requested_job_) next = std::min(next, now() + PlacementLedger::kCheckInterval);
 
-  idle_since_ = asked_ && runner_.running_ == 0 ? std::min(idle_since_, now()) : kTimeMax;
+  idle_since_ = requested_job_ && runner_.running_ == 0 ? std::min(idle_since_, now()) : kTimeMax;
   if (idle_since_ != kTimeMax) next = std::min(next, idle_since_ + patience);
   if (!runner_.unexplained_.empty()) {
     const Time missed = runner_.jobs_[runner_.unexplained_.front()].since + terms().gathering;

@@ -35,16 +35,17 @@ class JobRunner::JobDemand final : public OfferCollector {
   void ask_by_rules(Calls& calls);
   [[nodiscard]] CountedShape allowed_copies(const JobQueue::Job& job);
 
-  std::optional<JobQueue::Job> asked_;
-  Requests request_;  // The demand for the tasks of `asked_`.
-  RoleDemand ruled_;  // With placement rules, the demand that was last sent for `asked_`.
+  std::optional<JobQueue::Job> requested_job_;
+  Requests request_;  // The demand for the tasks of `requested_job_`.
+  RoleDemand
+      rules_demand_;  // With placement rules, the demand that was last sent for `requested_job_`.
   // The waiting jobs that are skipped because a request for them did not succeed in time.
-  std::set<std::uint32_t> set_aside_;
-  // The time since which `asked_` has been requested while no job was running. kTimeMax if that is
-  // not the case.
+  std::set<std::uint32_t> skipped_;
+  // The time since which `requested_job_` has been requested while no job was running. kTimeMax if
+  // that is not the case.
   Time idle_since_ = kTimeMax;
   // No job is requested until this time, so that other frameworks can get the declined resources.
-  Time rests_until_{INT64_MIN};
+  Time paused_until_{INT64_MIN};
 };
 
 }  // namespace meseta

@@ -11,8 +11,8 @@ namespace meseta {
 struct JobGraph {
   struct Node {
     const TraceJob* job = nullptr;
-    Duration runs;
-    std::vector<std::uint32_t> followers = {};  // The nodes of the jobs that depend on this job.
+    Duration duration;
+    std::vector<std::uint32_t> dependents = {};  // The nodes of the jobs that depend on this job.
   };
 
   // Adds a node for `job`. A job that never ends gets a run time of 0.

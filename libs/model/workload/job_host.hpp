@@ -38,9 +38,10 @@ class JobHost {
   [[nodiscard]] virtual bool joins_tasks() const = 0;
   // Registers the agent under the number `agent`, so that jobs can run on it. This also works for
   // an agent that was lost before.
-  virtual void meet(std::uint32_t agent, AgentId id) = 0;
-  // Ends all tasks on the agent. No task starts there until meet() is called for the agent again.
-  virtual void lose(std::uint32_t agent) = 0;
+  virtual void add_agent(std::uint32_t agent, AgentId id) = 0;
+  // Ends all tasks on the agent. No task starts there until add_agent() is called for the agent
+  // again.
+  virtual void lose_agent(std::uint32_t agent) = 0;
   // Starts the job's tasks after `delay`. Each task then follows its TaskScript. If joins_tasks()
   // is true, `tasks` has one element, which stands for all tasks.
   virtual void run(std::uint32_t job, const JobPieces& pieces, std::vector<Ref<TaskInfo>> tasks,

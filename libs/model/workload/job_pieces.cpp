@@ -11,22 +11,23 @@ JobPieces::Piece part_of_piece(const JobPieces::Piece& piece, std::uint32_t from
                                std::uint32_t to) {
   return {.agent = from,
           .agents = to - from,
-          .each = piece.each,
-          .task = piece.task + (from - piece.agent) * piece.each,
-          .room = piece.room};
+          .tasks_per_agent = piece.tasks_per_agent,
+          .task = piece.task + (from - piece.agent) * piece.tasks_per_agent,
+          .capacity = piece.capacity};
 }
 
 // Splits the first `tasks` tasks off `piece`, which must cover a single agent, and returns them.
 JobPieces::Piece split_on_agent(JobPieces::Piece& piece, std::uint32_t tasks) {
-  const auto part = [&](std::int64_t all) { return all / piece.each * tasks; };
+  const auto part = [&](std::int64_t all) { return all / piece.tasks_per_agent * tasks; };
   JobPieces::Piece first{
       .agent = piece.agent,
-      .each = tasks,
+      .tasks_per_agent = tasks,
       .task = piece.task,
-      .room = {part(piece.room.cpus), part(piece.room.mem), part(piece.room.disk), {}}};
-  piece.each -= tasks;
+      .capacity = {
+          part(piece.capacity.cpus), part(piece.capacity.mem), part(piece.capacity.disk), {}}};
+  piece.tasks_per_agent -= tasks;
   piece.task += tasks;
-  piece.room.subtract(first.room);
+  piece.capacity.subtract(first.capacity);
   return first;
 }
 
@@ -36,8 +37,8 @@ JobPieces::JobPieces(std::span<const JobQueue::Share> shares) {
   std::uint32_t task = 0;
   for (const JobQueue::Share& share : shares) {
     Piece* const last = pieces_.empty() ? nullptr : &pieces_.back();
-    if (last != nullptr && last->agent + last->agents == share.agent && last->each == share.tasks &&
-        last->room == share.room) {
+    if (last != nullptr && last->agent + last->agents == share.agent &&
+        last->tasks_per_agent == share.tasks && last->capacity == share.room) {
       last->agents += share.agents;
     } else {
       pieces_.push_back({share.agent, share.agents, share.tasks, task, share.room});
@@ -46,7 +47,7 @@ JobPieces::JobPieces(std::span<const JobQueue::Share> shares) {
   }
 }
 
-std::vector<JobPieces::Piece> JobPieces::take_out(const std::set<std::uint32_t>& agents) {
+std::vector<JobPieces::Piece> JobPieces::take_on_agents(const std::set<std::uint32_t>& agents) {
   const auto is_hit = [&](const Piece& piece) {
     const auto found = agents.lower_bound(piece.agent);
     return found != agents.end() && *found < piece.agent + piece.agents;
@@ -71,9 +72,9 @@ std::vector<JobPieces::Piece> JobPieces::take_first(std::uint32_t tasks) {
   std::vector<Piece> taken;
   for (const Piece& piece : std::exchange(pieces_, {})) {
     const std::uint32_t end = piece.agent + piece.agents;
-    std::uint32_t from = piece.agent + std::min(piece.agents, tasks / piece.each);
+    std::uint32_t from = piece.agent + std::min(piece.agents, tasks / piece.tasks_per_agent);
     if (piece.agent < from) taken.push_back(part_of_piece(piece, piece.agent, from));
-    tasks -= (from - piece.agent) * piece.each;
+    tasks -= (from - piece.agent) * piece.tasks_per_agent;
     if (from < end && tasks > 0) {
       Piece& rest = pieces_.emplace_back(part_of_piece(piece, from, from + 1));
       taken.push_back(split_on_agent(rest, std::exchange(tasks, 0)));

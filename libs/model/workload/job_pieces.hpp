@@ -20,11 +20,11 @@ class JobPieces {
   struct Piece {
     std::uint32_t agent = 0;  // The first agent of the range.
     std::uint32_t agents = 1;
-    std::uint32_t each = 1;  // The number of tasks on each agent.
-    std::uint32_t task = 0;  // The index within the job of the piece's first task.
-    NodeCapacity room;       // The total resources of the piece's tasks on one agent.
+    std::uint32_t tasks_per_agent = 1;  // The number of tasks on each agent.
+    std::uint32_t task = 0;             // The index within the job of the piece's first task.
+    NodeCapacity capacity;              // The total resources of the piece's tasks on one agent.
 
-    [[nodiscard]] std::uint32_t tasks() const { return agents * each; }
+    [[nodiscard]] std::uint32_t tasks() const { return agents * tasks_per_agent; }
   };
 
   // A range of consecutive tasks that run on one agent.
@@ -38,7 +38,7 @@ class JobPieces {
   explicit JobPieces(std::span<const JobQueue::Share> shares);
 
   // Removes the tasks that run on `agents`, and returns them as one piece for each agent.
-  [[nodiscard]] std::vector<Piece> take_out(const std::set<std::uint32_t>& agents);
+  [[nodiscard]] std::vector<Piece> take_on_agents(const std::set<std::uint32_t>& agents);
   // Removes and returns the first `tasks` tasks, or all tasks if there are fewer. The GPU cards on
   // an agent are removed only with the last task on that agent.
   [[nodiscard]] std::vector<Piece> take_first(std::uint32_t tasks);

@@ -41,27 +41,27 @@ std::vector<std::uint32_t> open_agents(std::span<const JobQueue::Agent> agents,
 JobQueue::JobQueue(Options options, std::vector<Need> needs)
     : options_(options),
       needs_(std::move(needs)),
-      known_(needs_.size()),
+      caches_(needs_.size()),
       counts_(options.blocks != nullptr ? needs_.size() : 0) {}
 
 void JobQueue::add(const Job& job) {
   queued_.insert(queued_.end(), job);
-  Jobs& alike = alike_[{job.need, job.tasks, job.estimate}];
+  Jobs& alike = groups_[{job.need, job.tasks, job.estimate}];
   alike.insert(alike.end(), job);
 }
 
 void JobQueue::remove(const Job& job) {
   const auto found = queued_.find(job);
   CHECK(found != queued_.end());
-  const auto alike = alike_.find({found->need, found->tasks, found->estimate});
+  const auto alike = groups_.find({found->need, found->tasks, found->estimate});
   alike->second.erase(*found);
-  if (alike->second.empty()) alike_.erase(alike);
+  if (alike->second.empty()) groups_.erase(alike);
   queued_.erase(found);
 }
 
 std::vector<JobQueue::Job> JobQueue::first_of_each_need() const {
   std::vector<Job> firsts;
-  for (const auto& [likeness, jobs] : alike_) {
+  for (const auto& [likeness, jobs] : groups_) {
     const Job& job = *jobs.begin();
     if (firsts.empty() || firsts.back().need != job.need) firsts.push_back(job);
     firsts.back() = std::min(firsts.back(), job, QueuedBefore());
@@ -106,7 +106,7 @@ std::vector<JobQueue::Start> JobQueue::start(std::span<Agent> agents, Time now, 
   while (!queued_.empty() && fits(*queued_.begin()) && try_start(*queued_.begin(), pass)) {
     remove(*queued_.begin());
   }
-  if (passing) start_with_passing(pass);
+  if (passing) start_with_backfill(pass);
   return end_pass(std::move(pass));
 }
 
@@ -130,18 +130,18 @@ std::vector<JobQueue::Start> JobQueue::end_pass(Pass pass) const {
 // Starts later jobs when the first job in the queue cannot start. From each group of alike jobs,
 // only the first job is tried. Starting a job can change the decision for a group that was refused
 // earlier, so after each start the next job of every refused group is tried too.
-void JobQueue::start_with_passing(Pass& pass) {
+void JobQueue::start_with_backfill(Pass& pass) {
   using Turn = std::pair<Jobs::const_iterator, const Jobs*>;
   const auto is_later = [](const Turn& a, const Turn& b) {
     return QueuedBefore()(*b.first, *a.first);
   };
   std::vector<Turn> firsts;
-  for (auto alike = alike_.begin(); alike != alike_.end();) {
+  for (auto alike = groups_.begin(); alike != groups_.end();) {
     const Job& job = *alike->second.begin();
     // Skip all remaining groups with this need. They have at least as many tasks, and free capacity
     // only shrinks during a pass.
-    if (known(job.need).copies < job.tasks) {
-      alike = alike_.lower_bound({job.need + 1, 0, std::nullopt});
+    if (cache_for(job.need).copies < job.tasks) {
+      alike = groups_.lower_bound({job.need + 1, 0, std::nullopt});
       continue;
     }
     firsts.emplace_back(alike->second.begin(), &alike->second);
@@ -178,16 +178,16 @@ bool JobQueue::try_start(const Job& job, Pass& pass) {
   std::optional<Reservation>& reservation = pass.reservation;
   const Time end = job.estimate ? pass.now + *job.estimate : kTimeMax;
   const bool outlasts = reservation && end > reservation->at + options_.slack;
-  if (outlasts && job.tasks >= known(job.need).delaying) return false;
+  if (outlasts && job.tasks >= cache_for(job.need).delaying) return false;
   std::vector<Share> shares = options_.blocks != nullptr  ? place_in_blocks(job)
                               : options_.rules != nullptr ? place_by_rules(job)
                                                           : place(job);
   if (shares.empty()) {
-    known(job.need).refused = job.tasks;
+    cache_for(job.need).refused = job.tasks;
     return false;
   }
   if (outlasts && !leaves_room(shares, *reservation)) {
-    known(job.need).delaying = job.tasks;
+    cache_for(job.need).delaying = job.tasks;
     unbook(job.need, shares);
     return false;
   }
@@ -198,22 +198,22 @@ bool JobQueue::try_start(const Job& job, Pass& pass) {
 }
 
 bool JobQueue::fits(const Job& job) {
-  const Known& of_need = known(job.need);
+  const NeedCache& of_need = cache_for(job.need);
   return job.tasks <= of_need.copies && job.tasks < of_need.refused;
 }
 
-JobQueue::Known& JobQueue::known(std::uint32_t need) {
-  Known& its = known_[need];
-  if (its.version == version_) return its;
-  its = {.version = version_};
+JobQueue::NeedCache& JobQueue::cache_for(std::uint32_t need) {
+  NeedCache& cache = caches_[need];
+  if (cache.version == version_) return cache;
+  cache = {.version = version_};
   if (options_.blocks != nullptr) {
     options_.blocks->count(needs_[need], counts_[need]);
-    its.copies = counts_[need].copies;
+    cache.copies = counts_[need].copies;
   }
   for (const std::uint32_t agent : open_) {
-    its.copies += copies(needs_[need], agent, agents_[agent].free);
+    cache.copies += copies(needs_[need], agent, agents_[agent].free);
   }
-  return its;
+  return cache;
 }
 
 std::uint64_t JobQueue::copies(const Need& need, std::uint32_t agent,
@@ -240,7 +240,7 @@ std::uint64_t JobQueue::future_copies(const Need& need, std::uint32_t agent,
 // allow `need` there. An agent that can never run such a task needs no count, because copies()
 // returns 0 for it anyway.
 void JobQueue::find_blockers(const Need& need) {
-  const RuleBook& rules = *options_.rules;
+  const PlacementLedger& rules = *options_.rules;
   const std::vector<bool> allowed =
       rules.allowed_sites(need.kind, std::vector(rules.classes(), true));
   blockers_.assign(agents_.size(), 0);
@@ -259,14 +259,15 @@ void JobQueue::find_blockers(const Need& need) {
 // loop over the agents repeats until it places no further task.
 std::vector<JobQueue::Share> JobQueue::place_by_rules(const Job& job) const {
   const Need& need = needs_[job.need];
-  RuleBook& rules = *options_.rules;
+  PlacementLedger& rules = *options_.rules;
   std::vector<std::uint32_t> tasks(open_.size());
   std::uint32_t left = job.tasks;
   for (std::uint32_t before = 0; left > 0 && std::exchange(before, left) != left;) {
     for (std::size_t i = 0; i < open_.size() && left > 0; ++i) {
       const Agent& on = agents_[open_[i]];
-      const std::uint64_t room = copies(need, open_[i], on.free);
-      for (; left > 0 && tasks[i] < room && rules.allows(need.kind, on.site); ++tasks[i], --left) {
+      const std::uint64_t fitting = copies(need, open_[i], on.free);
+      for (; left > 0 && tasks[i] < fitting && rules.allows(need.kind, on.site);
+           ++tasks[i], --left) {
         rules.add(need.kind, on.site);
       }
     }
@@ -291,39 +292,40 @@ void JobQueue::unbook(std::uint32_t need, const std::vector<Share>& shares) cons
 }
 
 std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now) {
-  if (known(job.need).reach < job.tasks || ruled_out_.contains(job.id)) return std::nullopt;
+  if (cache_for(job.need).copies_when_idle < job.tasks || ruled_out_.contains(job.id))
+    return std::nullopt;
   if (options_.blocks != nullptr) return reserve_in_blocks(job, now);
   const Need& need = needs_[job.need];
-  Reservation made{.job = job, .at = now};
+  Reservation reservation{.job = job, .at = now};
   future_.resize(agents_.size());
   std::vector<std::uint64_t> copies_on(agents_.size());
   if (options_.rules != nullptr) find_blockers(need);
   for (std::uint32_t agent = 0; agent < agents_.size(); ++agent) {
     future_[agent] = agents_[agent].free;
     future_[agent].add(agents_[agent].spare);
-    made.copies += copies_on[agent] = future_copies(need, agent, future_[agent]);
+    reservation.copies += copies_on[agent] = future_copies(need, agent, future_[agent]);
   }
   for (const auto& [key, shares] : running_) {
     const Time end = key.first;
-    const bool has_room = made.copies >= job.tasks;
-    if (end == kTimeMax || (has_room && end > made.at + options_.slack)) break;
-    if (!has_room) made.at = std::max(made.at, end);
+    const bool has_room = reservation.copies >= job.tasks;
+    if (end == kTimeMax || (has_room && end > reservation.at + options_.slack)) break;
+    if (!has_room) reservation.at = std::max(reservation.at, end);
     for (const Share& share : shares) {
-      NodeCapacity& room = future_[share.agent];
-      room.add(share.room);
+      NodeCapacity& capacity = future_[share.agent];
+      capacity.add(share.room);
       if (!blockers_.empty() && blockers_[share.agent] > 0) --blockers_[share.agent];
-      if (room.cpus < need.cpus) continue;
-      const std::uint64_t copies = future_copies(need, share.agent, room);
-      made.copies += copies - std::exchange(copies_on[share.agent], copies);
+      if (capacity.cpus < need.cpus) continue;
+      const std::uint64_t copies = future_copies(need, share.agent, capacity);
+      reservation.copies += copies - std::exchange(copies_on[share.agent], copies);
     }
   }
   // If the placement rules forbid the job although no job is running, waiting cannot help.
   if (options_.rules != nullptr && running_.empty()) {
-    if (made.copies >= job.tasks) ruled_out_.insert(job.id);
+    if (reservation.copies >= job.tasks) ruled_out_.insert(job.id);
     return std::nullopt;
   }
-  if (made.copies >= job.tasks) return made;
-  known(job.need).reach = made.copies;
+  if (reservation.copies >= job.tasks) return reservation;
+  cache_for(job.need).copies_when_idle = reservation.copies;
   return std::nullopt;
 }
 
@@ -332,34 +334,34 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
 // forward until it fits.
 std::optional<JobQueue::Reservation> JobQueue::reserve_in_blocks(const Job& job, Time now) {
   AgentBlocks& blocks = *options_.blocks;
-  const auto has_room = [&] { return blocks.later() >= job.tasks; };
+  const auto has_room = [&] { return blocks.future_copies() >= job.tasks; };
   blocks.watch(needs_[job.need]);
   // With GPU cards, more capacity can fit fewer tasks, so the search starts from scratch. If a job
   // ends in steps, its released cards are counted twice, and a card that appears to have more than
   // 100 % free is never chosen.
   if (needs_[job.need].cards > 0) {
-    blocks.expect_nothing();
+    blocks.clear_expected();
     horizon_ = kBeforeAll;
   }
   auto next = running_.lower_bound(horizon_);
-  Reservation made{.job = job, .at = now};
+  Reservation reservation{.job = job, .at = now};
   for (; has_room() && next != running_.begin() && std::prev(next)->first.first > now; --next) {
     const auto& [ending, shares] = *std::prev(next);
-    if (blocks.later_without(shares) < job.tasks) {
-      made.at = ending.first;
+    if (blocks.future_copies_without(shares) < job.tasks) {
+      reservation.at = ending.first;
       break;
     }
     blocks.unexpect(shares);
   }
   for (; next != running_.end(); ++next) {
     const Time end = next->first.first;
-    if (end == kTimeMax || (has_room() && end > made.at + options_.slack)) break;
-    if (!has_room()) made.at = std::max(made.at, end);
+    if (end == kTimeMax || (has_room() && end > reservation.at + options_.slack)) break;
+    if (!has_room()) reservation.at = std::max(reservation.at, end);
     blocks.expect(next->second);
   }
-  horizon_ = has_room() ? Ending{made.at + options_.slack, UINT32_MAX} : Ending{kTimeMax, 0};
-  if (has_room()) return made;
-  known(job.need).reach = blocks.later();
+  horizon_ = has_room() ? Ending{reservation.at + options_.slack, UINT32_MAX} : Ending{kTimeMax, 0};
+  if (has_room()) return reservation;
+  cache_for(job.need).copies_when_idle = blocks.future_copies();
   return std::nullopt;
 }
 
@@ -422,17 +424,17 @@ std::vector<JobQueue::Share> JobQueue::place(const Job& job) const {
 // so, the shares are subtracted from the capacity at that time.
 bool JobQueue::leaves_room(const std::vector<Share>& shares, Reservation& reservation) {
   if (options_.blocks != nullptr)
-    return options_.blocks->later_without(shares) >= reservation.job.tasks;
+    return options_.blocks->future_copies_without(shares) >= reservation.job.tasks;
   const Need& need = needs_[reservation.job.need];
   const auto blocks = [&](const Share& share) {
     return !blockers_.empty() && !options_.rules->allows(need.kind, agents_[share.agent].site);
   };
   std::uint64_t left = reservation.copies;
   for (const Share& share : shares) {
-    NodeCapacity room = future_[share.agent];
-    left -= future_copies(need, share.agent, room);
-    room.subtract(share.room);
-    if (!blocks(share)) left += future_copies(need, share.agent, room);
+    NodeCapacity capacity = future_[share.agent];
+    left -= future_copies(need, share.agent, capacity);
+    capacity.subtract(share.room);
+    if (!blocks(share)) left += future_copies(need, share.agent, capacity);
   }
   if (left < reservation.job.tasks) return false;
   for (const Share& share : shares) {

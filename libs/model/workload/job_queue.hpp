@@ -45,7 +45,7 @@
 namespace meseta {
 
 class AgentBlocks;
-class RuleBook;
+class PlacementLedger;
 
 class JobQueue {
  public:
@@ -57,7 +57,7 @@ class JobQueue {
     Duration slack;  // Estimated end times that differ by at most this much count as equal.
     // The placement rules, or null. The queue may change the book during a call, but restores it
     // before the call returns.
-    RuleBook* rules = nullptr;
+    PlacementLedger* rules = nullptr;
     // If set, the queue reads the agents' free capacity from these blocks, and `rules` must be
     // null.
     AgentBlocks* blocks = nullptr;
@@ -67,7 +67,7 @@ class JobQueue {
     // Capacity that is unused, but that becomes available only when a task on the agent ends.
     NodeCapacity spare;
     Text model;               // The model of the agent's GPU cards.
-    std::uint32_t site = 0;   // The agent's index in the RuleBook.
+    std::uint32_t site = 0;   // The agent's index in the PlacementLedger.
     std::uint32_t first = 0;  // `first` and `count` are not used.
     std::uint32_t count = 1;
   };
@@ -143,7 +143,7 @@ class JobQueue {
     std::uint64_t copies = 0;
   };
   // Cached results for one Need. They are valid until the next job starts.
-  struct Known {
+  struct NeedCache {
     std::uint64_t version = 0;
     std::uint64_t copies = 0;  // The number of tasks that fit now.
     // The placement rules have rejected a job with this many tasks.
@@ -151,10 +151,10 @@ class JobQueue {
     // A job with this many tasks that runs past the reserved time would delay the reserved job.
     std::uint64_t delaying = UINT64_MAX;
     // The number of tasks that fit after all running jobs have ended.
-    std::uint64_t reach = UINT64_MAX;
+    std::uint64_t copies_when_idle = UINT64_MAX;
   };
 
-  using Likeness = std::tuple<std::uint32_t, std::uint32_t, std::optional<Duration>>;
+  using GroupKey = std::tuple<std::uint32_t, std::uint32_t, std::optional<Duration>>;
   // A Pass is the state of one call that starts jobs.
   struct Pass {
     Time now;
@@ -165,21 +165,21 @@ class JobQueue {
   };
 
   [[nodiscard]] Pass begin_pass(std::span<Agent> agents, Time now);
-  void start_with_passing(Pass& pass);
+  void start_with_backfill(Pass& pass);
   [[nodiscard]] bool fits(const Job& job);
   // Starts a job for which fits() is true, unless placement rules or the reservation forbid it.
   // Returns true if the job started. The caller must then remove the job from the queue.
   [[nodiscard]] bool try_start(const Job& job, Pass& pass);
   [[nodiscard]] std::vector<Start> end_pass(Pass pass) const;
 
-  [[nodiscard]] Known& known(std::uint32_t need);
+  [[nodiscard]] NeedCache& cache_for(std::uint32_t need);
   [[nodiscard]] std::uint64_t copies(const Need& need, std::uint32_t agent,
                                      const NodeCapacity& in) const;
   [[nodiscard]] std::uint32_t most_on(const Need& need, const Agent& on) const;
   [[nodiscard]] std::optional<Reservation> reserve(const Job& job, Time now);
   [[nodiscard]] std::vector<Share> place(const Job& job) const;
-  // Places the job's tasks under the placement rules, and adds the tasks to the RuleBook. Returns
-  // no shares if the rules do not allow all tasks.
+  // Places the job's tasks under the placement rules, and adds the tasks to the PlacementLedger.
+  // Returns no shares if the rules do not allow all tasks.
   [[nodiscard]] std::vector<Share> place_by_rules(const Job& job) const;
   void unbook(std::uint32_t need, const std::vector<Share>& shares) const;
   void find_blockers(const Need& need);
@@ -193,15 +193,15 @@ class JobQueue {
 
   Options options_;
   std::vector<Need> needs_;
-  std::vector<Known> known_;  // The cached results, indexed by need.
+  std::vector<NeedCache> caches_;  // The cached results, indexed by need.
   // With AgentBlocks, the cached number of tasks that fit, indexed by need.
   std::vector<Count> counts_;
   std::uint64_t version_ = 0;
   Jobs queued_;
   // The jobs of `queued_`, grouped by need, number of tasks and estimate. No group is empty.
-  std::map<Likeness, Jobs> alike_;
+  std::map<GroupKey, Jobs> groups_;
   mutable std::vector<Job> copy_of_queue_;
-  // The cached results of RuleBook::most(), which never change, indexed by kind and site.
+  // The cached results of PlacementLedger::most(), which never change, indexed by kind and site.
   mutable std::vector<std::vector<std::uint32_t>> most_;
   std::map<Ending, std::vector<Share>> running_;
   std::map<std::uint32_t, Time> ends_;  // The estimated end time of each running job, by job id.

@@ -49,7 +49,7 @@ JobRunner::JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> 
       held_(classes),
       collector_(make_collector()) {
   for (const AgentClasses::Class& agents : classes.classes()) {
-    class_rooms_.push_back(NodeCapacity::of(agents.info.resources));
+    class_capacities_.push_back(NodeCapacity::of(agents.info.resources));
   }
 }
 
@@ -68,7 +68,7 @@ std::unique_ptr<JobRunner::OfferCollector> JobRunner::make_collector() {
   const bool limited = has_jobs && !terms_.limits.empty();
   if (!limited && terms_.turns == 0) return std::make_unique<AllOffers>(*this);
   if (limited && terms_.whole && terms_.alone) {
-    return std::make_unique<ImitatedTurns>(*this, static_cast<OwnOffers&>(*starter_));
+    return std::make_unique<SimulatedOfferTurns>(*this, static_cast<OwnOffers&>(*starter_));
   }
   return std::make_unique<OfferTurns>(*this, limited);
 }
@@ -125,8 +125,8 @@ void JobRunner::on_begin() {
                                 .book = census().jobs(options().framework),
                                 .start = start(),
                                 .backfill = terms_.backfill};
-  for (std::size_t of = 0; of < class_rooms_.size(); ++of) {
-    slurm.cpus_milli += class_rooms_[of].cpus * classes().classes()[of].count;
+  for (std::size_t of = 0; of < class_capacities_.size(); ++of) {
+    slurm.cpus_milli += class_capacities_[of].cpus * classes().classes()[of].count;
   }
   slurm_ = std::make_shared<SlurmScheduler>(slurm);
 }
@@ -179,13 +179,13 @@ void JobRunner::on_submitted(std::uint32_t task, std::uint32_t demand) {
 }
 
 void JobRunner::enqueue(Job& job) {
-  if (const std::optional<Obstacle> never = hopeless(job.entry)) {
-    Why made = why(job.entry.need, {});
-    made.main = never;
-    for (ClassObstacle& agents : made.obstacles) {
+  if (const std::optional<Obstacle> never = permanent_problem(job.entry)) {
+    Why reasons = why(job.entry.need, {});
+    reasons.main = never;
+    for (ClassObstacle& agents : reasons.obstacles) {
       if (agents.why == Obstacle::NotOffered && never == Obstacle::TooLarge) agents.why = *never;
     }
-    return explain_job(job, std::move(made));
+    return explain_job(job, std::move(reasons));
   }
   if (policy_) job.entry.rank = policy_->rank(replay_.job(job.entry.id));
   job.since = now();
@@ -234,11 +234,11 @@ void JobRunner::on_ended(std::uint32_t task, AgentId, TaskState state, Calls& ca
   Job& job = jobs_[replay_.job_of(task)];
   starter_->on_task_ended(job, task);
   --job.live;
-  follow_end(job, task, {state, preempted(task)}, calls);
+  handle_task_end(job, task, {state, preempted(task)}, calls);
   if (job.live == 0) retire(job);
 }
 
-void JobRunner::follow_end(Job& job, std::uint32_t task, End how, Calls& calls) {
+void JobRunner::handle_task_end(Job& job, std::uint32_t task, End how, Calls& calls) {
   const TaskState state = how.state;
   const bool fails = script(task).outcome == TaskScript::Outcome::Fail;
   if (job.stage == Stage::Stopping) {
@@ -292,8 +292,8 @@ bool JobRunner::start_jobs(bool complete, Calls& calls) {
     return !starts.empty();
   }
   const std::uint32_t first = queue_.queued().begin()->id;
-  if (complete && now() >= end_of_patience()) passed_ = first;
-  const bool passing = complete && (terms_.backfill || passed_ == first);
+  if (complete && now() >= idle_deadline()) bypassed_job_ = first;
+  const bool passing = complete && (terms_.backfill || bypassed_job_ == first);
   const std::vector<JobQueue::Start> starts = queue_.start(held_.agents(), now(), passing);
   launch_jobs(starts, complete, calls);
   return !starts.empty();
@@ -322,18 +322,18 @@ void JobRunner::launch_jobs(std::span<const JobQueue::Start> starts, bool comple
 }
 
 void JobRunner::update_undecided() {
-  undecided_ = undecided_ || changed_ || now() >= end_of_patience();
+  undecided_ = undecided_ || changed_ || now() >= idle_deadline();
 }
 
-Time JobRunner::update_patience() {
+Time JobRunner::update_idle_timeout() {
   const bool idle = running_ == 0 && !queue_.queued().empty();
   idle_since_ = idle ? std::min(idle_since_, now()) : kTimeMax;
-  return undecided_ ? kTimeMax : end_of_patience();
+  return undecided_ ? kTimeMax : idle_deadline();
 }
 
-Time JobRunner::end_of_patience() const {
+Time JobRunner::idle_deadline() const {
   const bool blocked = !slurm_ && !terms_.backfill && idle_since_ != kTimeMax &&
-                       !queue_.queued().empty() && passed_ != queue_.queued().begin()->id;
+                       !queue_.queued().empty() && bypassed_job_ != queue_.queued().begin()->id;
   return blocked ? idle_since_ + kPatience : kTimeMax;
 }
 
@@ -353,26 +353,27 @@ bool JobRunner::exceeds_limits(const JobQueue::Job& job, const Quantities& used)
   return terms_.limits.cap(wanted) != wanted;
 }
 
-std::optional<Obstacle> JobRunner::hopeless(const JobQueue::Job& job) const {
+std::optional<Obstacle> JobRunner::permanent_problem(const JobQueue::Job& job) const {
   const Need& need = queue_.need(job.need);
   std::uint64_t of_any_model = 0;
   std::uint64_t usable = 0;
-  for (std::uint32_t of = 0; of < class_rooms_.size(); ++of) {
-    const std::uint64_t copies =
-        std::uint64_t{class_rooms_[of].copies(need, job.tasks)} * classes().classes()[of].count;
+  for (std::uint32_t of = 0; of < class_capacities_.size(); ++of) {
+    const std::uint64_t copies = std::uint64_t{class_capacities_[of].copies(need, job.tasks)} *
+                                 classes().classes()[of].count;
     of_any_model += copies;
     if (need.accepts(classes().model(of))) usable += copies;
   }
   if (of_any_model < job.tasks) return Obstacle::TooLarge;
   if (usable < job.tasks) return Obstacle::WrongModel;
-  if (const RuleBook* const rules = classes().rules()) {
+  if (const PlacementLedger* const rules = classes().rules()) {
     const bool one_each = slurm_ && replay_.job(job.id).accounting.nodes == job.tasks;
     const std::uint32_t each_max = one_each ? 1 : job.tasks;
     std::uint64_t allowed = 0;
     for (std::uint32_t site = 0; site < rules->sites() && allowed < job.tasks; ++site) {
       const std::uint32_t of = rules->class_of(site);
       if (!need.accepts(classes().model(of))) continue;
-      allowed += class_rooms_[of].copies(need, std::min(each_max, rules->most(need.kind, site)));
+      allowed +=
+          class_capacities_[of].copies(need, std::min(each_max, rules->most(need.kind, site)));
     }
     if (allowed < job.tasks) return Obstacle::RuledOut;
   }
@@ -386,12 +387,12 @@ void JobRunner::explain_new_waits(bool sees_agents) {
     const Job& job = jobs_[id];
     if (job.stage != Stage::Queued) continue;
     seen.clear();
-    const std::uint64_t copies = sees_agents ? starter_->look_at_room(job.entry, seen) : 0;
-    Why made = why(job.entry.need, seen);
-    if (copies >= job.entry.tasks) made.main = Obstacle::HeldBack;
+    const std::uint64_t copies = sees_agents ? starter_->inspect_capacity(job.entry, seen) : 0;
+    Why reasons = why(job.entry.need, seen);
+    if (copies >= job.entry.tasks) reasons.main = Obstacle::HeldBack;
     if (slurm_ ? slurm_->limited(id) : exceeds_limits(job.entry, used_))
-      made.main = Obstacle::QuotaLimit;
-    explain_job(job, std::move(made));
+      reasons.main = Obstacle::QuotaLimit;
+    explain_job(job, std::move(reasons));
   }
 }
 

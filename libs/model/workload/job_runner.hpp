@@ -6,7 +6,7 @@
 //     OfferCollector: when offers are held and used       JobStarter: how jobs start and end
 //       AllOffers      always holds all offers              SingleTasks    one launch per task
 //       OfferTurns     holds offers during its turns        AllottedJobs   one call per job
-//       ImitatedTurns  always holds, decides in turns       OwnOffers      no calls
+//       SimulatedOfferTurns  always holds, decides in turns       OwnOffers      no calls
 //       JobDemand      holds offers for the next job
 //
 // A job may overtake an earlier job only when all free resources have been offered, or at the end
@@ -125,7 +125,7 @@ class JobRunner final : public LoadFollower {
   class AllOffers;
   class TurnTaker;
   class OfferTurns;
-  class ImitatedTurns;
+  class SimulatedOfferTurns;
   class JobDemand;
   class JobStarter;
   class SingleTasks;
@@ -144,12 +144,12 @@ class JobRunner final : public LoadFollower {
   void on_ended(std::uint32_t task, AgentId agent, TaskState state, Calls& calls) override;
   Outlook act(Calls& calls) override;
 
-  // These functions move a job through its stages. A JobStarter calls follow_end() when tasks end,
-  // and retire() after the job's last task has ended.
+  // These functions move a job through its stages. A JobStarter calls handle_task_end() when tasks
+  // end, and retire() after the job's last task has ended.
   void enqueue(Job& job);
   void leave_queue(Job& job, Stage stage);
   void begin_job(Job& job);
-  void follow_end(Job& job, std::uint32_t task, End how, Calls& calls);
+  void handle_task_end(Job& job, std::uint32_t task, End how, Calls& calls);
   void retire(Job& job);
   void set_stage(Job& job, Stage stage);
 
@@ -158,15 +158,15 @@ class JobRunner final : public LoadFollower {
   bool start_jobs(bool complete, Calls& calls);
   bool start_only(const JobQueue::Job& job, Calls& calls);
   void launch_jobs(std::span<const JobQueue::Start> starts, bool complete, Calls& calls);
-  // Call update_undecided() before each opportunity to call start_jobs(), and update_patience()
-  // after it. update_patience() returns the time at which a new decision is due even if nothing
+  // Call update_undecided() before each opportunity to call start_jobs(), and update_idle_timeout()
+  // after it. update_idle_timeout() returns the time at which a new decision is due even if nothing
   // changes.
   void update_undecided();
-  [[nodiscard]] Time update_patience();
-  [[nodiscard]] Time end_of_patience() const;
+  [[nodiscard]] Time update_idle_timeout();
+  [[nodiscard]] Time idle_deadline() const;
 
   // These functions find and record the reasons why jobs wait.
-  [[nodiscard]] std::optional<Obstacle> hopeless(const JobQueue::Job& job) const;
+  [[nodiscard]] std::optional<Obstacle> permanent_problem(const JobQueue::Job& job) const;
   [[nodiscard]] bool exceeds_limits(const JobQueue::Job& job, const Quantities& used) const;
   [[nodiscard]] Quantities amounts(const JobQueue::Job& job) const;
   // Records why each job in `unexplained_` still waits. `sees_agents` is true if the held offers
@@ -190,7 +190,7 @@ class JobRunner final : public LoadFollower {
   // The queued jobs that have had no chance to start yet, and so have no recorded reason for
   // waiting.
   std::vector<std::uint32_t> unexplained_;
-  std::vector<NodeCapacity> class_rooms_;
+  std::vector<NodeCapacity> class_capacities_;
   Quantities used_;            // The total resources of the jobs that have started and not ended.
   std::uint32_t running_ = 0;  // The number of jobs that have started and not ended.
   // The number of running jobs in which some tasks have already ended by themselves.
@@ -200,7 +200,7 @@ class JobRunner final : public LoadFollower {
   Time idle_since_ = kTimeMax;
   // The id of the first job in the queue, once kPatience has expired and later jobs may overtake
   // it.
-  std::optional<std::uint32_t> passed_;
+  std::optional<std::uint32_t> bypassed_job_;
 
   bool joined_ = false;   // True if one task of the load stands for all tasks of its job.
   bool changed_ = false;  // True if the queue or the offers have changed since the last decision.

@@ -9,7 +9,7 @@
 // 1. For each decision, the runner calls start() for every chosen job, and then send_starts() once.
 //    The offers stay held until send_starts().
 // 2. A JobStarter makes no decisions about the queue. If no status update reports the end of a
-//    task, the starter decrements Job::live itself and calls the runner's follow_end() and
+//    task, the starter decrements Job::live itself and calls the runner's handle_task_end() and
 //    retire().
 //
 // Agents are identified by the same numbers as in HeldOffers.
@@ -46,8 +46,8 @@ class JobRunner::JobStarter {
   virtual void on_rescinded(std::uint32_t /*agent*/) {}
   // Adds to `seen` which resource each agent lacks for the job, and returns the number of the job's
   // tasks that fit.
-  [[nodiscard]] virtual std::uint64_t look_at_room(const JobQueue::Job& job,
-                                                   std::vector<Seen>& seen);
+  [[nodiscard]] virtual std::uint64_t inspect_capacity(const JobQueue::Job& job,
+                                                       std::vector<Seen>& seen);
 
   // The remaining functions matter only for starters whose tasks are never sent to an agent.
 
@@ -69,7 +69,7 @@ class JobRunner::JobStarter {
  protected:
   [[nodiscard]] Time now() const { return runner_.now(); }
   [[nodiscard]] HeldOffers& held() const { return runner_.held_; }
-  [[nodiscard]] const RuleBook* rules() const { return runner_.classes().rules(); }
+  [[nodiscard]] const PlacementLedger* rules() const { return runner_.classes().rules(); }
   [[nodiscard]] const Need& need_of(const JobQueue::Job& job) const {
     return runner_.queue_.need(job.need);
   }

@@ -95,10 +95,10 @@ void LoadFollower::settle(Calls& calls) {
     armed_ = next;
     next == kTimeMax ? calls.sleep() : calls.wake(next);
   }
-  const bool goes_on = !refused_ && (!load_->exhausted() || !live_.empty());
-  census_.busy(options_.framework, goes_on || waits_);
+  const bool has_work = !refused_ && (!load_->exhausted() || !live_.empty());
+  census_.busy(options_.framework, has_work || waits_);
   census_.stuck(options_.framework,
-                waits_ && outlook.tried && !goes_on && load_->next() == kTimeMax);
+                waits_ && outlook.tried && !has_work && load_->next() == kTimeMax);
 }
 
 void LoadFollower::want_offers(bool wanted, bool revive, Calls& calls) {
@@ -118,9 +118,9 @@ TaskScript LoadFollower::script(std::uint32_t task) const {
 void LoadFollower::submit(std::uint32_t task, std::uint32_t demand) {
   if (task >= tasks_.size()) tasks_.resize(std::size_t{task} + 1);
   Task& fresh = tasks_[task];
-  CHECK(fresh.phase == Phase::None || fresh.phase == Phase::Over);
+  CHECK(fresh.phase == Phase::None || fresh.phase == Phase::Ended);
   fresh = {.since = now_,
-           .attempt = fresh.phase == Phase::Over ? fresh.attempt + 1 : 0,
+           .attempt = fresh.phase == Phase::Ended ? fresh.attempt + 1 : 0,
            .demand = demand,
            .phase = Phase::Waiting};
   census_.submitted(options_.framework, copies_of(task));
@@ -135,7 +135,7 @@ void LoadFollower::withdraw(std::uint32_t task) {
   if (task >= tasks_.size() || tasks_[task].phase != Phase::Waiting) return;
   const Census::Wait wait = wait_of(task, now_, false);
   census_.waited(wait);
-  tasks_[task].phase = Phase::Over;
+  tasks_[task].phase = Phase::Ended;
   tasks_[task].why = nullptr;
   for (std::uint32_t i = 0; i < wait.tasks; ++i) census_.withdrawn(options_.framework, wait.waited);
   if (wait_book_ != nullptr) wait_book_->end_wait(task, now_);
@@ -155,7 +155,7 @@ Ref<TaskInfo> LoadFollower::launch(std::uint32_t task, AgentId agent, Ref<Resour
   launched.agent = agent;
   launched.slot = static_cast<std::uint32_t>(live_.size());
   live_.push_back(task);
-  if (RuleBook* const rules = classes_.rules()) {
+  if (PlacementLedger* const rules = classes_.rules()) {
     rules->add(placer_.kind(launched.demand), rules->site(agent));
   }
   census_.launched(options_.framework, std::max(now_ - launched.since, Duration{}),
@@ -173,10 +173,10 @@ void LoadFollower::hand_back_preempted(std::uint32_t task) {
 }
 
 void LoadFollower::kill(std::uint32_t task, Calls& calls) {
-  Task& its = tasks_[task];
-  if (its.phase != Phase::Launched && its.phase != Phase::Running) return;
-  its.killed = true;
-  calls.kill(name(task), its.agent);
+  Task& entry = tasks_[task];
+  if (entry.phase != Phase::Launched && entry.phase != Phase::Running) return;
+  entry.killed = true;
+  calls.kill(name(task), entry.agent);
 }
 
 void LoadFollower::update(const StatusUpdate& status, Time now, Calls& calls) {
@@ -224,10 +224,10 @@ void LoadFollower::forget(std::uint32_t task) {
   tasks_[live_.back()].slot = ended.slot;
   live_[ended.slot] = live_.back();
   live_.pop_back();
-  if (RuleBook* const rules = classes_.rules()) {
+  if (PlacementLedger* const rules = classes_.rules()) {
     rules->remove(placer_.kind(ended.demand), rules->site(ended.agent));
   }
-  ended.phase = Phase::Over;
+  ended.phase = Phase::Ended;
 }
 
 void LoadFollower::end(std::uint32_t task, TaskState state) {
@@ -242,7 +242,7 @@ LoadFollower::Why LoadFollower::why(std::uint32_t demand, std::span<const Seen> 
   for (const Seen& some : seen) {
     counts[some.agent_class][static_cast<std::size_t>(some.why)] += some.agents;
   }
-  Why made;
+  Why reasons;
   for (std::uint32_t of = 0; of < all.size(); ++of) {
     std::uint32_t unseen = all[of].count;
     const std::optional<Obstacle> never = placer_.verdict(demand, of);
@@ -251,10 +251,10 @@ LoadFollower::Why LoadFollower::why(std::uint32_t demand, std::span<const Seen> 
     counts[of][static_cast<std::size_t>(never.value_or(Obstacle::NotOffered))] += unseen;
     for (std::uint32_t i = 0; i < kObstacles; ++i) {
       if (counts[of][i] > 0)
-        made.obstacles.push_back({of, static_cast<Obstacle>(i), counts[of][i]});
+        reasons.obstacles.push_back({of, static_cast<Obstacle>(i), counts[of][i]});
     }
   }
-  return made;
+  return reasons;
 }
 
 void LoadFollower::explain(std::uint32_t task, std::shared_ptr<const Why> why) {
@@ -263,14 +263,14 @@ void LoadFollower::explain(std::uint32_t task, std::shared_ptr<const Why> why) {
 
 Census::Wait LoadFollower::wait_of(std::uint32_t task, Time until, bool launched) const {
   const Task& waited = tasks_[task];
-  Why its = waited.why ? *waited.why : why(waited.demand, {});
+  Why reasons = waited.why ? *waited.why : why(waited.demand, {});
   return {.framework = options_.framework,
           .task = name(task),
           .waited = std::max(until - waited.since, Duration{}),
           .launched = launched,
-          .obstacles = std::move(its.obstacles),
+          .obstacles = std::move(reasons.obstacles),
           .demand = waited.demand,
-          .main = its.main,
+          .main = reasons.main,
           .tasks = copies_of(task)};
 }
 

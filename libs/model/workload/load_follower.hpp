@@ -31,7 +31,7 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
     Placer::Options placer;
     // If set, the framework makes additional reconciliations at this interval.
     std::optional<Duration> polls_every;
-    TaskTerms tasks = {};
+    TaskPreemptionSettings tasks = {};
   };
 
   // Returns the tasks that are still waiting, with their waiting times measured until `end`.
@@ -117,7 +117,7 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   void explain(std::uint32_t task, std::shared_ptr<const Why> why);
 
  private:
-  enum class Phase : std::uint8_t { None, Waiting, Launched, Running, Over };
+  enum class Phase : std::uint8_t { None, Waiting, Launched, Running, Ended };
   struct Task {
     Time since;
     AgentId agent;

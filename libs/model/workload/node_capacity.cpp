@@ -62,11 +62,11 @@ NodeCapacity NodeCapacity::take(const Need& need, std::uint32_t tasks, std::vect
   NodeCapacity taken{.cpus = need.cpus * tasks, .mem = need.mem * tasks, .disk = need.disk * tasks};
   subtract(taken);
   for (std::uint32_t task = 0; need.cards > 0 && task < tasks; ++task) {
-    const std::optional<Cards> its = cards.tightest(need.cards, need.card_milli);
-    CHECK(its.has_value());
-    cards.subtract(*its);
-    taken.cards.add(*its);
-    each.push_back(*its);
+    const std::optional<Cards> chosen = cards.tightest(need.cards, need.card_milli);
+    CHECK(chosen.has_value());
+    cards.subtract(*chosen);
+    taken.cards.add(*chosen);
+    each.push_back(*chosen);
   }
   return taken;
 }

@@ -23,7 +23,7 @@ struct Need {
   std::uint32_t card_milli = 0;
   // The GPU models that the task can use, sorted. If empty, any model is accepted.
   std::vector<Text> models;
-  std::uint32_t kind = 0;  // The number of the task's placement rules in the RuleBook.
+  std::uint32_t kind = 0;  // The number of the task's placement rules in the PlacementLedger.
 
   [[nodiscard]] static Need of(const Demand& demand);
   [[nodiscard]] bool accepts(const Text& model) const;

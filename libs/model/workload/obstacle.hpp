@@ -28,8 +28,8 @@ enum class Obstacle : std::uint8_t {
 inline constexpr std::uint32_t kObstacles = 13;
 
 // Returns the obstacle's name as reports show it, such as `not-offered` or `no-cpus`.
-constexpr std::string_view to_string(Obstacle obstacle) {
-  switch (obstacle) {
+constexpr std::string_view to_string(Obstacle wait_reason) {
+  switch (wait_reason) {
     case Obstacle::NotOffered:
       return "not-offered";
     case Obstacle::TooLarge:

@@ -19,7 +19,7 @@ void JobRunner::OfferCollector::on_offers(std::span<const Offer> offers, Calls& 
   runner_.starter_->hold(offers, calls);
 }
 
-void JobRunner::OfferCollector::give_back(Calls& calls) {
+void JobRunner::OfferCollector::decline_all(Calls& calls) {
   if (held().empty()) return;
   // Under spread or affinity rules, a launch on another agent can make a declined agent usable
   // without freeing anything on it. The master would not offer that agent again, so use a short

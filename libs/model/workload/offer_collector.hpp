@@ -6,7 +6,7 @@
 //
 //     AllOffers       there is no other framework and no quota limit
 //     OfferTurns      there are other frameworks, or a quota limit
-//     ImitatedTurns   there is a quota limit, and the JobStarter is OwnOffers
+//     SimulatedOfferTurns   there is a quota limit, and the JobStarter is OwnOffers
 //     JobDemand       the jobs can preempt other tasks
 //
 // A collector starts jobs only through the runner's start_jobs() and start_only().
@@ -41,10 +41,10 @@ class JobRunner::OfferCollector {
   [[nodiscard]] Time now() const { return runner_.now(); }
   [[nodiscard]] const Terms& terms() const { return runner_.terms_; }
   [[nodiscard]] HeldOffers& held() const { return runner_.held_; }
-  [[nodiscard]] RuleBook* rules() const { return runner_.classes().rules(); }
+  [[nodiscard]] PlacementLedger* rules() const { return runner_.classes().rules(); }
   [[nodiscard]] const JobQueue::Jobs& waiting() const { return runner_.queue_.queued(); }
   // Declines all held offers.
-  void give_back(Calls& calls);
+  void decline_all(Calls& calls);
 
   JobRunner& runner_;
 };

@@ -16,7 +16,7 @@ JobRunner::OfferTurns::OfferTurns(JobRunner& runner, bool limited) : TurnTaker(r
     if (runner.options().tasks.preemption) shape.priority = kPriorityMin;
   }
   requests_.emplace(terms().role, kOfferCopiesMax, shapes_);
-  if (rules() != nullptr) requests_->obey(*rules(), runner.placer(), true);
+  if (rules() != nullptr) requests_->set_rules(*rules(), runner.placer(), true);
 }
 
 Time JobRunner::OfferTurns::act(Calls& calls) {
@@ -40,9 +40,9 @@ void JobRunner::OfferTurns::on_dequeued(const JobQueue::Job& job) {
 }
 
 bool JobRunner::OfferTurns::decide(bool turn_ends, Calls& calls) {
-  // Limit `rests_until_` on every call, because the clock may have been set back.
+  // Limit `paused_until_` on every call, because the clock may have been set back.
   const Time rested = now() + runner_.options().refuse;
-  rests_until_ = turn_ends ? rested : std::min(rests_until_, rested);
+  paused_until_ = turn_ends ? rested : std::min(paused_until_, rested);
   const bool started = (runner_.changed_ || turn_ends) && runner_.start_jobs(turn_ends, calls);
   request(calls);
   return started;
@@ -54,7 +54,7 @@ void JobRunner::OfferTurns::on_turn(bool revive, Calls& calls) {
 
 Time JobRunner::OfferTurns::on_pause(Pause pause, Calls& calls) {
   const bool was_offered = pause.started || !held().empty();
-  give_back(calls);
+  decline_all(calls);
   const bool first_try = std::exchange(first_try_, false);
   if (!pause.wants_turn) {
     runner_.want_offers(!waiting().empty(), false, calls);
@@ -63,12 +63,12 @@ Time JobRunner::OfferTurns::on_pause(Pause pause, Calls& calls) {
     // offers, so as not to disturb the turns of other frameworks.
     runner_.want_offers(!was_offered, true, calls);
   }
-  return runner_.tried_ ? std::max(now(), rests_until_) : now();
+  return runner_.tried_ ? std::max(now(), paused_until_) : now();
 }
 
 void JobRunner::OfferTurns::request(Calls& calls) {
   if (!requests_) return;
-  if (rules() != nullptr) requests_->follow_rules(now());
+  if (rules() != nullptr) requests_->update_allowed_agents(now());
   if (!requests_->outdated()) return;
   const std::vector<JobQueue::Job> jobs = runner_.queue_.first_of_each_need();
   for (std::uint32_t i = 0; i < jobs.size(); ++i) {

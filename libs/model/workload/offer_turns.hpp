@@ -37,7 +37,7 @@ class JobRunner::OfferTurns final : public TurnTaker {
   std::vector<Demand> shapes_;
   // The demand for the tasks of all waiting jobs. It is set only if there is a quota limit.
   std::optional<Requests> requests_;
-  Time rests_until_{INT64_MIN};
+  Time paused_until_{INT64_MIN};
 };
 
 }  // namespace meseta

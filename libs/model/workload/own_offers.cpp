@@ -20,18 +20,18 @@ void JobRunner::OwnOffers::own(std::uint32_t agent, const Offer& offer, Calls& c
   std::vector<std::uint32_t>& agents = agents_of_class_[of];
   const auto place = std::lower_bound(agents.begin(), agents.end(), agent);
   if (place == agents.end() || *place != agent) agents.insert(place, agent);
-  meet(agent);
+  add_agent(agent);
   await_host();
 }
 
 void JobRunner::OwnOffers::on_rescinded(std::uint32_t agent) {
-  give_up(agent);
+  lose_agent(agent);
   blocks_.clear(agent);
   std::erase(agents_of_class_[held().agent_class(agent)], agent);
 }
 
-std::uint64_t JobRunner::OwnOffers::look_at_room(const JobQueue::Job& job,
-                                                 std::vector<Seen>& seen) {
+std::uint64_t JobRunner::OwnOffers::inspect_capacity(const JobQueue::Job& job,
+                                                     std::vector<Seen>& seen) {
   const Need& need = need_of(job);
   std::uint64_t copies = 0;
   // For each class, the number of agents that have been added to `seen`.
@@ -75,7 +75,7 @@ bool JobRunner::OwnOffers::catch_up(Calls& calls) {
   return true;
 }
 
-// give_up() was already called for the agent when its offer was rescinded.
+// lose_agent() was already called for the agent when its offer was rescinded.
 void JobRunner::OwnOffers::on_agent_failed(AgentId agent, Calls& calls) {
   lose_silent_tasks(number_of(agent), calls);
 }
@@ -84,7 +84,7 @@ void JobRunner::OwnOffers::on_agent_failed(AgentId agent, Calls& calls) {
 void JobRunner::OwnOffers::release(const Job&, const JobPieces& ended, const JobPieces&, TaskState,
                                    Calls&) {
   for (const JobPieces::Piece& piece : ended.all()) {
-    blocks_.release(piece.agent, piece.agents, piece.room);
+    blocks_.release(piece.agent, piece.agents, piece.capacity);
   }
   runner_.changed_ = released_ = true;
 }

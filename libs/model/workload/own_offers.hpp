@@ -29,8 +29,8 @@ class JobRunner::OwnOffers final : public WholeJobs {
   [[nodiscard]] AgentBlocks* blocks() override { return &blocks_; }
   void hold(std::span<const Offer> offers, Calls& calls) override;
   void on_rescinded(std::uint32_t agent) override;
-  [[nodiscard]] std::uint64_t look_at_room(const JobQueue::Job& job,
-                                           std::vector<Seen>& seen) override;
+  [[nodiscard]] std::uint64_t inspect_capacity(const JobQueue::Job& job,
+                                               std::vector<Seen>& seen) override;
 
   void on_queued() override { await_host(); }
   [[nodiscard]] bool catch_up(Calls& calls) override;

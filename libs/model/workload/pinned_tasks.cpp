@@ -41,7 +41,7 @@ void Runner::place_pinned(std::span<const Offer> offers, Calls& calls) {
       std::optional<Resources> copy = copy_of(pinning_->shape_of(task.demand), left, 0);
       if (!copy) continue;
       left -= *copy;
-      if (requests_ && !queues_[task.demand].hopeless) requests_->withdrawn(task.demand);
+      if (requests_ && !queues_[task.demand].never_fits) requests_->withdrawn(task.demand);
       const Ref<Resources>& usual = placer_.resources(task.demand);
       launch(task.number, offer, {0, *copy == *usual ? usual : make_ref(*std::move(copy))}, accept);
     }

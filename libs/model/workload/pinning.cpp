@@ -44,19 +44,19 @@ void Pinning::begin(std::vector<Task> tasks, Time now) {
     unasked_.back().push_back(task);
   }
   quiet_since_ = now;
-  next_look_ = now + kLookInterval;
+  next_check_ = now + kLookInterval;
 }
 
 bool Pinning::look(Time now, bool subscribed) {
   // The phase ends only when a periodic check is due. By the first check, all runners have been
   // counted in `shared_.runners`.
-  const bool due = now >= next_look_;
+  const bool due = now >= next_check_;
   if (due) {
-    next_look_ = now + kLookInterval;
+    next_check_ = now + kLookInterval;
     const bool moved = std::exchange(offers_seen_, shared_.offers) != shared_.offers;
     if (moved || !subscribed) quiet_since_ = now;
     if (!asked_.empty() && now - quiet_since_ >= kPatience) {
-      give_up();
+      split_groups();
       quiet_since_ = now;
     }
   }
@@ -71,7 +71,7 @@ void Pinning::ask_for_more() {
     Group group{.tasks = std::move(unasked_.front())};
     unasked_.pop_front();
     // The prefix avoids a clash with the class Requests, whose shape names are plain numbers.
-    DemandShape shape{.name = Text("pinned-" + std::to_string(named_++))};
+    DemandShape shape{.name = Text("pinned-" + std::to_string(shape_count_++))};
     for (const Task& task : group.tasks) shape.resources.add(shapes_[task.demand].resources);
     const Task& first = group.tasks.front();
     shape.priority = shapes_[first.demand].priority;
@@ -87,7 +87,7 @@ void Pinning::ask_for_more() {
 
 // Splits each requested group into single tasks, because a quota or `max_offer` may allow the tasks
 // one at a time. A group that already has only one task is dropped.
-void Pinning::give_up() {
+void Pinning::split_groups() {
   for (const auto& [name, group] : asked_) {
     if (group.tasks.size() == 1) continue;
     for (const Task& task : group.tasks) unasked_.push_back({task});

@@ -43,12 +43,12 @@ class Pinning {
   Pinning(Text role, std::uint32_t tasks_per_offer_max, const std::vector<Demand>& demands,
           AgentClasses::Pins& shared);
 
-  [[nodiscard]] bool begun() const { return next_look_ != kTimeMax; }
+  [[nodiscard]] bool begun() const { return next_check_ != kTimeMax; }
   void begin(std::vector<Task> tasks, Time now);
   // Abandons the requests that have timed out, and requests further groups. Returns false if the
   // pinning phase has ended.
   [[nodiscard]] bool look(Time now, bool subscribed);
-  [[nodiscard]] Time next_look() const { return next_look_; }
+  [[nodiscard]] Time next_look() const { return next_check_; }
 
   // Returns the demand to send to the master, or nullopt if the demand has not changed since the
   // last call.
@@ -70,7 +70,7 @@ class Pinning {
 
   [[nodiscard]] bool shares_cards(const Task& task) const;
   void ask_for_more();
-  void give_up();
+  void split_groups();
 
   Text role_;
   std::uint32_t tasks_per_offer_max_;
@@ -79,10 +79,11 @@ class Pinning {
   std::deque<std::vector<Task>> unasked_;
   // The groups that are currently requested, keyed by the name of their shape.
   std::map<Text, Group> asked_;
-  std::uint64_t named_ = 0;  // The number of shapes created so far, which makes their names unique.
+  std::uint64_t shape_count_ =
+      0;  // The number of shapes created so far, which makes their names unique.
   std::uint64_t offers_seen_ = 0;
   Time quiet_since_;
-  Time next_look_ = kTimeMax;
+  Time next_check_ = kTimeMax;
   bool counted_ = true;  // True while this runner is counted in `shared_.runners`.
   bool outdated_ = true;
 };

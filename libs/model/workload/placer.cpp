@@ -41,19 +41,20 @@ Placer::Placer(Options options, const std::vector<Demand>& demands, AgentClasses
       demands_(demands),
       classes_(classes),
       rules_(classes.rules()),
-      known_(demands.size()) {
+      demand_states_(demands.size()) {
   CHECK(options.tasks_per_offer_max > 0);
   for (std::size_t i = 0; i < demands.size(); ++i) {
     CHECK((demands[i].cards == 0) == (demands[i].card_milli == 0));
-    known_[i].resources = make_ref(demands[i].resources);
+    demand_states_[i].resources = make_ref(demands[i].resources);
     if (rules_ == nullptr) continue;
-    known_[i].kind = demands[i].rules.empty() ? options.rules : rules_->kind(demands[i].rules);
+    demand_states_[i].kind =
+        demands[i].rules.empty() ? options.rules : rules_->kind(demands[i].rules);
   }
 }
 
 void Placer::begin(std::span<const Offer> offers) {
   bins_.resize(offers.size());
-  if (rests_.size() < offers.size()) rests_.resize(offers.size());
+  if (remainders_.size() < offers.size()) remainders_.resize(offers.size());
   for (std::size_t i = 0; i < offers.size(); ++i) {
     bins_[i].left = &offers[i].resources;
     bins_[i].agent = classes_.agent(offers[i].agent, *offers[i].info);
@@ -90,12 +91,12 @@ Placer::Place Placer::place_on(std::uint32_t demand, std::uint32_t offer) {
 
 Placer::Place Placer::take(std::uint32_t demand, std::uint32_t offer) {
   Bin& bin = bins_[offer];
-  Resources& rest = rests_[offer];
+  Resources& rest = remainders_[offer];
   if (bin.tasks++ == 0) bin.left = &(rest = *bin.left);
   const Demand& wanted = demands_[demand];
   if (wanted.cards == 0) {
     rest.subtract(wanted.resources);
-    return Place{offer, known_[demand].resources};
+    return Place{offer, demand_states_[demand].resources};
   }
   const auto choice = choose_cards(bin.left->cards(), wanted.cards, wanted.card_milli);
   CHECK(choice.has_value());
@@ -108,7 +109,7 @@ Placer::Place Placer::take(std::uint32_t demand, std::uint32_t offer) {
 }
 
 std::optional<std::uint32_t> Placer::first_fit(std::uint32_t demand) {
-  Known& known = known_[demand];
+  DemandState& known = demand_states_[demand];
   if (known.message != message_) known.next = 0;
   known.message = message_;
   std::uint32_t& next = known.next;
@@ -197,10 +198,10 @@ std::int64_t Placer::stranded(std::int64_t cpus, std::int64_t cards) const {
 }
 
 bool Placer::suits(std::uint32_t demand, const Bin& bin) {
-  std::vector<std::uint8_t>& verdicts = known_[demand].verdicts;
+  std::vector<std::uint8_t>& verdicts = demand_states_[demand].verdicts;
   const std::uint32_t of = bin.agent.agent_class;
   if (of >= verdicts.size()) verdicts.resize(classes_.classes().size(), kUnknown);
-  if (verdicts[of] == kUnknown) verdicts[of] = look(demand, of);
+  if (verdicts[of] == kUnknown) verdicts[of] = check_class(demand, of);
   return verdicts[of] == kFits && holds(demand, *bin.left) &&
          (rules_ == nullptr || rules_->allows(kind(demand), bin.site));
 }
@@ -233,12 +234,12 @@ Obstacle Placer::missing(std::uint32_t demand, const Resources& left) const {
 }
 
 std::optional<Obstacle> Placer::verdict(std::uint32_t demand, std::uint32_t agent_class) const {
-  const std::uint8_t seen = look(demand, agent_class);
+  const std::uint8_t seen = check_class(demand, agent_class);
   if (seen == kFits) return std::nullopt;
   return static_cast<Obstacle>(seen);
 }
 
-std::uint8_t Placer::look(std::uint32_t demand, std::uint32_t agent_class) const {
+std::uint8_t Placer::check_class(std::uint32_t demand, std::uint32_t agent_class) const {
   const Demand& wanted = demands_[demand];
   if (!holds(demand, classes_.classes()[agent_class].info.resources))
     return static_cast<std::uint8_t>(Obstacle::TooLarge);

@@ -15,7 +15,7 @@
 //
 // Offers only shrink while one message is handled. So a demand that did not fit is not tried again
 // until the next message, and first fit resumes where it stopped. With placement rules, the caller
-// must add each task to the RuleBook before it places the next task.
+// must add each task to the PlacementLedger before it places the next task.
 #pragma once
 
 #include <array>
@@ -38,7 +38,7 @@ class Placer {
   struct Options {
     Placement placement = Placement::FirstFit;
     std::uint32_t tasks_per_offer_max = 100;
-    // The RuleBook kind for demands that name no placement rules of their own.
+    // The PlacementLedger kind for demands that name no placement rules of their own.
     std::uint32_t rules = 0;
   };
 
@@ -81,7 +81,7 @@ class Placer {
   // Returns the demand's resources without GPUs. If the demand needs no cards, all of its tasks
   // share this object.
   [[nodiscard]] const Ref<Resources>& resources(std::uint32_t demand) const {
-    return known_[demand].resources;
+    return demand_states_[demand].resources;
   }
   [[nodiscard]] Amounts needs(std::uint32_t demand) const { return amounts_of(demands_[demand]); }
   [[nodiscard]] const Resources& left(std::uint32_t offer) const { return *bins_[offer].left; }
@@ -95,8 +95,10 @@ class Placer {
   // Returns the reason why a task of the demand cannot use the resources `left`, assuming that the
   // agent's class can run the demand.
   [[nodiscard]] Obstacle missing(std::uint32_t demand, const Resources& left) const;
-  // Returns the RuleBook kind of the demand's placement rules.
-  [[nodiscard]] std::uint32_t kind(std::uint32_t demand) const { return known_[demand].kind; }
+  // Returns the PlacementLedger kind of the demand's placement rules.
+  [[nodiscard]] std::uint32_t kind(std::uint32_t demand) const {
+    return demand_states_[demand].kind;
+  }
   // Returns TooLarge, WrongModel or RuledOut if no agent of the class can ever run the demand.
   // Returns nullopt otherwise.
   [[nodiscard]] std::optional<Obstacle> verdict(std::uint32_t demand,
@@ -105,14 +107,14 @@ class Placer {
  private:
   struct Bin {
     // What remains of the offer. It points to the offer's own resources until a task is placed, and
-    // to an element of `rests_` after that.
+    // to an element of `remainders_` after that.
     const Resources* left = nullptr;
     AgentClasses::Agent agent;
     std::uint32_t tasks = 0;
     // The index of a later offer with the same resources, which becomes a candidate once this offer
     // is chosen. 0 if there is none.
     std::uint32_t twin = 0;
-    // The agent's index in the RuleBook. Set only if there are placement rules.
+    // The agent's index in the PlacementLedger. Set only if there are placement rules.
     std::uint32_t site = 0;
   };
   // An offer that best fit considers.
@@ -127,7 +129,7 @@ class Placer {
   using Score = std::array<std::int64_t, 5>;
   // The state that is kept for each demand. All tasks of the demand share `resources`, unless they
   // use GPU cards.
-  struct Known {
+  struct DemandState {
     Ref<Resources> resources;
     // For each agent class, whether it can run the demand: an Obstacle, kFits or kUnknown.
     std::vector<std::uint8_t> verdicts;
@@ -137,7 +139,7 @@ class Placer {
     std::uint32_t kind = 0;
   };
 
-  [[nodiscard]] std::uint8_t look(std::uint32_t demand, std::uint32_t agent_class) const;
+  [[nodiscard]] std::uint8_t check_class(std::uint32_t demand, std::uint32_t agent_class) const;
   [[nodiscard]] bool suits(std::uint32_t demand, const Bin& bin);
   [[nodiscard]] bool holds(std::uint32_t demand, const Resources& left) const;
   [[nodiscard]] Score score(const Demand& demand, const Bin& bin) const;
@@ -150,11 +152,11 @@ class Placer {
   Options options_;
   const std::vector<Demand>& demands_;
   AgentClasses& classes_;
-  const RuleBook* rules_;
-  std::vector<Known> known_;
+  const PlacementLedger* rules_;
+  std::vector<DemandState> demand_states_;
   std::vector<Bin> bins_;
   // What remains of each offer. An element is valid only after a task was placed in the offer.
-  std::vector<Resources> rests_;
+  std::vector<Resources> remainders_;
   // The number of the current message, which is the number of calls of begin().
   std::uint64_t message_ = 0;
   std::vector<Candidate> candidates_;

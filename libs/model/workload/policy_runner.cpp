@@ -97,13 +97,13 @@ PolicyRunner::PolicyRunner(Options options, std::unique_ptr<Load> load,
     for (std::uint32_t of = 0; of < classes.classes().size() && hopeless; ++of) {
       hopeless = placer().verdict(demand, of).has_value();
     }
-    hopeless_.push_back(hopeless);
+    never_fits_.push_back(hopeless);
   }
 }
 
 void PolicyRunner::offered(std::span<const Offer> offers, Time now, Calls& calls) {
   advance(now);
-  asked_ = false;
+  revived_ = false;
   OfferRound round(*this, offers);
   if (!waiting_.empty()) policy_->decide(round);
   round.answer(calls);
@@ -113,7 +113,7 @@ void PolicyRunner::offered(std::span<const Offer> offers, Time now, Calls& calls
 
 void PolicyRunner::on_submitted(std::uint32_t task, std::uint32_t demand) {
   if (task >= entries_.size()) entries_.resize(std::size_t{task} + 1);
-  if (hopeless_[demand]) return;
+  if (never_fits_[demand]) return;
   WaitingTask fresh{
       .number = task, .name = name(task), .needs = &load().demands()[demand], .since = now()};
   if (const auto* const replay = dynamic_cast<const TraceReplay*>(&load())) {
@@ -176,9 +176,9 @@ void PolicyRunner::explain_waits_before(std::list<WaitingTask>::iterator end) {
           seen.push_back({placer().agent(i).agent_class, placer().obstacle(entry.demand, i)});
         }
       }
-      Why made = why(entry.demand, seen);
-      if (fits) made.main = Obstacle::HeldBack;
-      known = std::make_shared<const Why>(std::move(made));
+      Why reasons = why(entry.demand, seen);
+      if (fits) reasons.main = Obstacle::HeldBack;
+      known = std::make_shared<const Why>(std::move(reasons));
     }
     explain(task->number, known);
   }
@@ -187,9 +187,9 @@ void PolicyRunner::explain_waits_before(std::list<WaitingTask>::iterator end) {
 LoadFollower::Outlook PolicyRunner::act(Calls& calls) {
   // If no offers have arrived since the last revive, there are no filters to clear, so another
   // revive is unnecessary.
-  const bool anew = std::exchange(revive_, false) && !asked_;
+  const bool anew = std::exchange(revive_, false) && !revived_;
   want_offers(!waiting_.empty(), anew, calls);
-  asked_ = !waiting_.empty() && (asked_ || anew);
+  revived_ = !waiting_.empty() && (revived_ || anew);
   return {.waits = !waiting_.empty()};
 }
 

@@ -50,11 +50,11 @@ class PolicyRunner final : public LoadFollower {
   std::list<WaitingTask> waiting_;
   // For each priority, the position in `waiting_` of the first task with that priority.
   std::map<Priority, std::list<WaitingTask>::iterator, std::greater<>> firsts_;
-  std::vector<Entry> entries_;  // The state of each task, indexed by task number.
-  std::vector<bool> hopeless_;  // For each demand, true if no agent class can ever run it.
+  std::vector<Entry> entries_;    // The state of each task, indexed by task number.
+  std::vector<bool> never_fits_;  // For each demand, true if no agent class can ever run it.
   Lookup<AgentId, std::uint32_t> tasks_on_;
-  bool revive_ = false;  // True if a task was submitted that the policy has not seen yet.
-  bool asked_ = false;   // True if the runner has revived offers since it last received any.
+  bool revive_ = false;   // True if a task was submitted that the policy has not seen yet.
+  bool revived_ = false;  // True if the runner has revived offers since it last received any.
 };
 
 }  // namespace meseta

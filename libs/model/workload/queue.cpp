@@ -10,15 +10,15 @@ namespace meseta {
 
 void RunnerTasks::add_up_to(std::uint32_t task) {
   for (; size_ <= task; ++size_) {
-    if (size_ % kPage == 0)
-      pages_.emplace_back().tasks.reserve(size_ > 0 ? kPage : std::min(expected_, kPage));
+    if (size_ % kPageSize == 0)
+      pages_.emplace_back().tasks.reserve(size_ > 0 ? kPageSize : std::min(expected_, kPageSize));
     pages_.back().tasks.emplace_back();
   }
 }
 
 void RunnerTasks::forget(std::uint32_t task) {
-  Page& page = pages_[task / kPage];
-  if (++page.forgotten == kPage) discard(page.tasks);
+  Page& page = pages_[task / kPageSize];
+  if (++page.forgotten == kPageSize) discard(page.tasks);
 }
 
 void Runner::submit(std::uint32_t task, std::uint32_t demand) {
@@ -41,7 +41,7 @@ void Runner::submit(std::uint32_t task, std::uint32_t demand) {
   if (census_.follows_tasks()) {
     census_.wished(options_.framework, load_->name(task, fresh.attempt), Census::Wish::Submitted);
   }
-  if (queue.hopeless) return;
+  if (queue.never_fits) return;
   ++waiting_;
   if (requests_) requests_->submitted(demand);
   if (!first) return;
@@ -57,9 +57,9 @@ bool Runner::is_waiting(std::uint32_t task) const {
 
 void Runner::withdraw(std::uint32_t task) {
   if (!is_waiting(task)) return;
-  tell_wait(task, false);
+  report_wait(task, false);
   const std::uint32_t demand = tasks_[task].demand;
-  if (requests_ && !queues_[demand].hopeless) requests_->withdrawn(demand);
+  if (requests_ && !queues_[demand].never_fits) requests_->withdrawn(demand);
   unlink(task);
   tasks_[task].phase = Phase::Over;
   census_.withdrawn(options_.framework, now_ - tasks_[task].since);
@@ -75,7 +75,7 @@ void Runner::unlink(std::uint32_t task) {
   Queue& queue = queues_[gone.demand];
   (gone.previous == kNone ? queue.first : tasks_[gone.previous].next) = gone.next;
   (gone.next == kNone ? queue.last : tasks_[gone.next].previous) = gone.previous;
-  if (queue.hopeless) return;
+  if (queue.never_fits) return;
   --waiting_;
   if (gone.previous == kNone) show_first(gone.demand);
   if (queue.first == kNone) reasons_.end(gone.demand);
@@ -96,9 +96,9 @@ std::string Runner::unsettled() const {
              : std::to_string(waiting_) + " of its tasks wait for free capacity";
 }
 
-void Runner::tell_wait(std::uint32_t task, bool launched) {
-  if (!options_.explain_waits || waits_told_ >= options_.waits_told_max) return;
-  ++waits_told_;
+void Runner::report_wait(std::uint32_t task, bool launched) {
+  if (!options_.explain_waits || waits_reported_ >= options_.waits_told_max) return;
+  ++waits_reported_;
   const Task& waited = tasks_[task];
   census_.waited({.framework = options_.framework,
                   .task = load_->name(task, waited.attempt),
@@ -118,7 +118,7 @@ std::vector<Runner::Waiting> Runner::waiting() const {
     all.push_back({.task = load_->name(task, waits.attempt),
                    .demand = waits.demand,
                    .since = waits.since,
-                   .hopeless = queues_[waits.demand].hopeless,
+                   .hopeless = queues_[waits.demand].never_fits,
                    .obstacles = *of[waits.demand]});
   }
   return all;

@@ -36,16 +36,16 @@ void Requests::launched(std::uint32_t demand) {
   if (entries_[demand].count_max == 1) entries_[demand].stale = outdated_ = true;
 }
 
-void Requests::obey(const RuleBook& rules, const Placer& placer, bool lasting) {
+void Requests::set_rules(const PlacementLedger& rules, const Placer& placer, bool lasting) {
   lasting_ = lasting;
   rules_ = &rules;
   placer_ = &placer;
 }
 
-Time Requests::follow_rules(Time now) {
-  const std::int64_t look = now.ns / RuleBook::kLook.ns;
-  const Time next{(look + 1) * RuleBook::kLook.ns};
-  const bool due = std::exchange(look_, look) != look;
+Time Requests::update_allowed_agents(Time now) {
+  const std::int64_t look = now.ns / PlacementLedger::kCheckInterval.ns;
+  const Time next{(look + 1) * PlacementLedger::kCheckInterval.ns};
+  const bool due = std::exchange(check_period_, look) != look;
   if (!due && !outdated_) return next;
   for (const std::uint32_t demand : listed_) {
     Entry& entry = entries_[demand];
@@ -54,7 +54,7 @@ Time Requests::follow_rules(Time now) {
     const bool over = now < entry.turn_began || now - entry.turn_began >= rules_->turn();
     const bool turns = entry.partial && !entry.stale && over;
     if (turns) ++entry.turn;
-    if (turns || entry.stale) entry.turn_began = next - RuleBook::kLook;
+    if (turns || entry.stale) entry.turn_began = next - PlacementLedger::kCheckInterval;
     const bool can_differ = due && !lasting_ && entry.changes != rules_->changes();
     if (entry.stale || turns || can_differ) choose_agents(demand);
   }
@@ -78,10 +78,10 @@ void Requests::choose_agents(std::uint32_t demand) {
   for (std::uint32_t at = 0; lasting_ && at < open.size(); ++at) {
     open[at] = classes[rules_->class_of(at)] && rules_->most(kind, at) > 0;
   }
-  RuleBook::Choice choice = rules_->choice(open, entry.turn);
+  PlacementLedger::Choice choice = rules_->choice(open, entry.turn);
   DemandShape shape = *shape_of(demand);
   std::uint32_t count_max = 0;
-  if (choice.groups) count_max = !lasting_ && rules_->goes_singly(kind) ? 1 : UINT32_MAX;
+  if (choice.groups) count_max = !lasting_ && rules_->is_placed_singly(kind) ? 1 : UINT32_MAX;
   shape.constraints = std::move(choice.groups).value_or(std::vector<ConstraintGroup>());
   if (!lasting_ && !rules_->rules(kind).preempts) shape.priority = kPriorityMin;
   entry.stale = false;

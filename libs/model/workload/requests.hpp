@@ -38,10 +38,10 @@ class Requests {
   // Restricts each shape to the agents that its placement rules allow. If `lasting` is true, only
   // rules that do not depend on other tasks are considered. `rules` and `placer` must outlive this
   // object.
-  void obey(const RuleBook& rules, const Placer& placer, bool lasting = false);
+  void set_rules(const PlacementLedger& rules, const Placer& placer, bool lasting = false);
   // Updates the allowed agents of each shape. Tasks of other frameworks can change them without
   // notice, so the function returns the time at which it must be called again.
-  Time follow_rules(Time now);
+  Time update_allowed_agents(Time now);
 
   // Returns the demand to send to the master, or nullopt if the demand is unchanged.
   [[nodiscard]] std::optional<RoleDemand> take();
@@ -59,7 +59,7 @@ class Requests {
     std::uint32_t count_max = UINT32_MAX;
     bool stale = true;     // True if the allowed agents must be looked up before the next call.
     bool partial = false;  // True if the shape names only a subset of the allowed agents.
-    // The value of RuleBook::changes() when the allowed agents were last looked up.
+    // The value of PlacementLedger::changes() when the allowed agents were last looked up.
     std::uint64_t changes = 0;
     // Selects the subset of agents that the shape names if `partial` is true.
     std::uint64_t turn = 0;
@@ -77,10 +77,10 @@ class Requests {
   std::vector<std::uint32_t> listed_;
   bool outdated_ = true;
   bool partial_ = false;  // True if the last call did not cover all waiting tasks.
-  const RuleBook* rules_ = nullptr;
+  const PlacementLedger* rules_ = nullptr;
   const Placer* placer_ = nullptr;
   bool lasting_ = false;
-  std::int64_t look_ = 0;
+  std::int64_t check_period_ = 0;
   std::uint64_t turn_ = 0;  // Selects which shapes are sent if there are too many for one call.
 };
 

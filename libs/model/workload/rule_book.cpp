@@ -27,7 +27,8 @@ placement::Layout with_one_on_each(placement::Layout layout) {
 
 }  // namespace
 
-RuleBook::RuleBook(placement::Layout layout, std::shared_ptr<TextMatchers> matchers, Duration grace)
+PlacementLedger::PlacementLedger(placement::Layout layout, std::shared_ptr<TextMatchers> matchers,
+                                 Duration grace)
     : rule_index_(with_one_on_each(std::move(layout)), std::move(matchers)),
       first_sites_(rule_index_.layout().classes.size() + 1),
       grace_(grace) {
@@ -40,33 +41,33 @@ RuleBook::RuleBook(placement::Layout layout, std::shared_ptr<TextMatchers> match
   std::partial_sum(first_sites_.begin(), first_sites_.end(), first_sites_.begin());
 }
 
-std::uint32_t RuleBook::kind(const Text& rules) const {
+std::uint32_t PlacementLedger::kind(const Text& rules) const {
   const std::uint32_t* const found = kinds_.find(rules);
   return found == nullptr ? 0 : *found;
 }
 
-std::uint32_t RuleBook::site(AgentId agent, const Text& hostname) {
+std::uint32_t PlacementLedger::site(AgentId agent, const Text& hostname) {
   if (const std::uint32_t* const known = sites_.find(agent)) return *known;
   return sites_[agent] = site(hostname);
 }
 
-std::uint32_t RuleBook::site(const Text& hostname) const {
+std::uint32_t PlacementLedger::site(const Text& hostname) const {
   const std::uint32_t* const named = named_sites_.find(hostname);
   CHECK(named != nullptr);
   return *named;
 }
 
-void RuleBook::add(std::uint32_t kind, std::uint32_t site) {
+void PlacementLedger::add(std::uint32_t kind, std::uint32_t site) {
   rule_index_.add(kind, site);
   ++changes_;
 }
 
-void RuleBook::remove(std::uint32_t kind, std::uint32_t site) {
+void PlacementLedger::remove(std::uint32_t kind, std::uint32_t site) {
   rule_index_.remove(kind, site);
   ++changes_;
 }
 
-const std::vector<bool>& RuleBook::suitable_sites(std::uint32_t kind) const {
+const std::vector<bool>& PlacementLedger::suitable_sites(std::uint32_t kind) const {
   const std::uint32_t filter = rule_index_.filter_of(kind);
   if (suits_.size() <= filter) suits_.resize(filter + std::size_t{1});
   std::vector<bool>& suits = suits_[filter];
@@ -78,8 +79,8 @@ const std::vector<bool>& RuleBook::suitable_sites(std::uint32_t kind) const {
 // All agents of a class have the same standing, because no agent is cordoned or removed during a
 // run. Rules about zones also give the same result for the whole class. In that case, only the
 // first agent of the class is checked.
-std::vector<bool> RuleBook::allowed_sites(std::uint32_t kind,
-                                          const std::vector<bool>& classes) const {
+std::vector<bool> PlacementLedger::allowed_sites(std::uint32_t kind,
+                                                 const std::vector<bool>& classes) const {
   std::vector<bool> allowed = suitable_sites(kind);
   for (std::uint32_t of = 0; of < classes.size(); ++of) {
     const std::uint32_t first = first_sites_[of];
@@ -97,7 +98,7 @@ std::vector<bool> RuleBook::allowed_sites(std::uint32_t kind,
   return allowed;
 }
 
-bool RuleBook::excludes_class(std::uint32_t kind, std::uint32_t of_class) const {
+bool PlacementLedger::excludes_class(std::uint32_t kind, std::uint32_t of_class) const {
   const auto [excluded, added] =
       excluded_.insert(std::uint64_t{rule_index_.filter_of(kind)} << 32U | of_class, true);
   for (std::uint32_t at = first_sites_[of_class];
@@ -107,22 +108,22 @@ bool RuleBook::excludes_class(std::uint32_t kind, std::uint32_t of_class) const 
   return *excluded;
 }
 
-bool RuleBook::can_open(std::uint32_t kind) const {
+bool PlacementLedger::can_open(std::uint32_t kind) const {
   return !rules(kind).spread.empty() || !rules(kind).affinity.empty();
 }
 
-bool RuleBook::goes_singly(std::uint32_t kind) const {
+bool PlacementLedger::is_placed_singly(std::uint32_t kind) const {
   return !rules(kind).host_ports.empty() || rule_index_.selects_itself(kind);
 }
 
-Attribute RuleBook::class_mark(std::uint32_t of_class) {
+Attribute PlacementLedger::class_attribute(std::uint32_t of_class) {
   Attribute mark;
   mark.name = Text("meseta.class");
   mark.text = Text("c" + std::to_string(of_class));
   return mark;
 }
 
-AttributeConstraint RuleBook::host_test(std::uint32_t site, bool equals) const {
+AttributeConstraint PlacementLedger::host_constraint(std::uint32_t site, bool equals) const {
   using Test = AttributePredicate::Kind;
   return {{AttributeSelector::Kind::Hostname},
           {equals ? Test::TextEquals : Test::TextNotEquals,
@@ -131,7 +132,8 @@ AttributeConstraint RuleBook::host_test(std::uint32_t site, bool equals) const {
 
 // Keeps the constraints short by choosing among three forms: a list of the open agents of a class,
 // a whole class except its closed agents, or the whole cluster except the closed agents.
-RuleBook::Choice RuleBook::choice(const std::vector<bool>& open, std::uint64_t turn) const {
+PlacementLedger::Choice PlacementLedger::choice(const std::vector<bool>& open,
+                                                std::uint64_t turn) const {
   std::vector<std::uint32_t> all;
   std::vector<bool> by_class;
   std::size_t tests = 0;
@@ -150,26 +152,27 @@ RuleBook::Choice RuleBook::choice(const std::vector<bool>& open, std::uint64_t t
   if (sites() - all.size() <= std::min(tests, kNamedAgentsMax)) {
     if (all.size() < sites()) groups.emplace_back();
     for (std::uint32_t at = 0; at < sites(); ++at) {
-      if (!open[at]) groups[0].constraints.push_back(host_test(at, false));
+      if (!open[at]) groups[0].constraints.push_back(host_constraint(at, false));
     }
     return {std::move(groups)};
   }
   if (tests > kNamedAgentsMax) {
     for (std::size_t i = 0; i < kNamedAgentsMax; ++i) {
-      groups.push_back({{host_test(all[(turn * kNamedAgentsMax + i) % all.size()], true)}});
+      groups.push_back({{host_constraint(all[(turn * kNamedAgentsMax + i) % all.size()], true)}});
     }
     return {std::move(groups), true};
   }
   for (std::uint32_t of = 0; of < classes(); ++of) {
     if (by_class[of]) {
-      const Attribute mark = class_mark(of);
+      const Attribute mark = class_attribute(of);
       groups.emplace_back().constraints.push_back(
           {{AttributeSelector::Kind::AttributeName, mark.name},
            {AttributePredicate::Kind::TextEquals, mark.text}});
     }
     for (std::uint32_t at = first_sites_[of]; at < first_sites_[of + 1]; ++at) {
-      if (by_class[of] && !open[at]) groups.back().constraints.push_back(host_test(at, false));
-      if (!by_class[of] && open[at]) groups.push_back({{host_test(at, true)}});
+      if (by_class[of] && !open[at])
+        groups.back().constraints.push_back(host_constraint(at, false));
+      if (!by_class[of] && open[at]) groups.push_back({{host_constraint(at, true)}});
     }
   }
   return {std::move(groups)};

@@ -1,7 +1,7 @@
-// RuleBook holds the placement rules of a run, and counts the tasks that the frameworks have
+// PlacementLedger holds the placement rules of a run, and counts the tasks that the frameworks have
 // launched on each agent.
 //
-// All frameworks of a scenario share one RuleBook, just as the pods of all teams share one
+// All frameworks of a scenario share one PlacementLedger, just as the pods of all teams share one
 // scheduler in Kubernetes. A task counts from its launch until its framework learns that it has
 // ended. An agent that is down still counts for `spread`. A "site" is the index of an agent in the
 // scenario, and a "kind" is the index of a set of placement rules.
@@ -18,18 +18,18 @@
 
 namespace meseta {
 
-class RuleBook {
+class PlacementLedger {
  public:
   // The interval at which a demand is updated to reflect the tasks of other frameworks.
-  static constexpr Duration kLook = seconds(2);
+  static constexpr Duration kCheckInterval = seconds(2);
 
   // In `layout`, the agents of each class must be consecutive. `grace` is the longest grace period
   // of any task that can be preempted.
-  RuleBook(placement::Layout layout, std::shared_ptr<TextMatchers> matchers, Duration grace);
+  PlacementLedger(placement::Layout layout, std::shared_ptr<TextMatchers> matchers, Duration grace);
 
   // Returns the attribute that marks the agents of a class. Each agent must have this attribute, so
   // that a demand can select a whole class.
-  [[nodiscard]] static Attribute class_mark(std::uint32_t of_class);
+  [[nodiscard]] static Attribute class_attribute(std::uint32_t of_class);
 
   [[nodiscard]] const placement::RuleIndex& rule_index() const { return rule_index_; }
   [[nodiscard]] std::uint32_t kind(const Text& rules) const;
@@ -67,7 +67,7 @@ class RuleBook {
   [[nodiscard]] bool can_open(std::uint32_t kind) const;
   // Returns true if tasks of this kind must be placed one at a time, because the placement of one
   // task affects where the next may run.
-  [[nodiscard]] bool goes_singly(std::uint32_t kind) const;
+  [[nodiscard]] bool is_placed_singly(std::uint32_t kind) const;
 
   // The result of choice(): offer constraints that restrict a demand to the sites that are true in
   // `open`.
@@ -81,11 +81,13 @@ class RuleBook {
   [[nodiscard]] Choice choice(const std::vector<bool>& open, std::uint64_t turn) const;
   // Returns how long a demand keeps naming the same subset of agents. The time exceeds the grace
   // period, so that the demand still names an agent when the tasks preempted there have ended.
-  [[nodiscard]] Duration turn() const { return grace_ > Duration{} ? grace_ + kLook * 2 : kLook; }
+  [[nodiscard]] Duration turn() const {
+    return grace_ > Duration{} ? grace_ + kCheckInterval * 2 : kCheckInterval;
+  }
 
  private:
   [[nodiscard]] const std::vector<bool>& suitable_sites(std::uint32_t kind) const;
-  [[nodiscard]] AttributeConstraint host_test(std::uint32_t site, bool equals) const;
+  [[nodiscard]] AttributeConstraint host_constraint(std::uint32_t site, bool equals) const;
 
   placement::RuleIndex rule_index_;
   Lookup<Text, std::uint32_t> kinds_;

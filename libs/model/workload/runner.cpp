@@ -27,14 +27,14 @@ Runner::Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classe
     for (std::uint32_t of = 0; of < known && hopeless; ++of) {
       hopeless = placer_.verdict(demand, of).has_value();
     }
-    queues_[demand].hopeless = hopeless;
+    queues_[demand].never_fits = hopeless;
     queues_[demand].priority = options.tasks.priority_of(demands()[demand]);
   }
   if (options.tasks.preemption) waits_ = &census.wait_book(options.framework);
   if (!options.on_demand.empty() && !queues_.empty()) {
     requests_ = std::make_unique<Requests>(options.on_demand, options.placer.tasks_per_offer_max,
                                            load_->demands());
-    if (classes.rules() != nullptr) requests_->obey(*classes.rules(), placer_);
+    if (classes.rules() != nullptr) requests_->set_rules(*classes.rules(), placer_);
   }
   if (classes.pins().any) {
     pinning_ = std::make_unique<Pinning>(options.role, options.placer.tasks_per_offer_max,
@@ -92,7 +92,7 @@ void Runner::refused(const Text& message, Time now, Calls& calls) {
   while (first_live_ != kNone) {
     const std::uint32_t task = first_live_;
     drop_live(task);
-    tell_end(task, TaskState::Lost, now);
+    report_end(task, TaskState::Lost, now);
   }
   settle(calls);
 }
@@ -113,7 +113,7 @@ void Runner::settle(Calls& calls) {
   const bool exhausted = load_->exhausted();
   Time next = std::min(load_->next(), next_poll_);
   if (requests_ && classes_.rules() != nullptr && waiting_ > 0) {
-    next = std::min(next, requests_->follow_rules(now_));
+    next = std::min(next, requests_->update_allowed_agents(now_));
   }
   if (requests_) {
     if (auto demand = requests_->take()) calls.request(*std::move(demand));
@@ -196,7 +196,7 @@ void Runner::place_copies(std::span<const Offer> offers, Calls& calls) {
       const Ref<DemandShape>& shape = requests_->shape_of(*demand);
       std::optional<Resources> copy = copy_of(*shape, left, 0);
       if (!copy) break;
-      RuleBook* const rules = classes_.rules();
+      PlacementLedger* const rules = classes_.rules();
       if (rules != nullptr &&
           !rules->allows(placer_.kind(*demand), rules->site(offer.agent, offer.info->hostname))) {
         requests_->vetoed(*demand);
@@ -225,14 +225,14 @@ void Runner::launch(std::uint32_t task, const Offer& offer, Placer::Place place,
   // not know that it waited. With preemption, a task therefore also counts as having waited after
   // one second.
   const bool late = waits_ != nullptr && now_ - launched.since > seconds(1);
-  if (late || reasons_.failed_since(launched.demand, launched.since)) tell_wait(task, true);
+  if (late || reasons_.failed_since(launched.demand, launched.since)) report_wait(task, true);
   unlink(task);
   launched.phase = Phase::Launched;
   launched.agent = offer.agent.word();
   add_live(task);
   // If this stays unset, the master gives the task the priority of its shape.
   std::optional<Priority> priority;
-  if (RuleBook* const rules = classes_.rules()) {
+  if (PlacementLedger* const rules = classes_.rules()) {
     const std::uint32_t kind = placer_.kind(launched.demand);
     rules->add(kind, rules->site(offer.agent, offer.info->hostname));
     if (!rules->rules(kind).preempts) priority = queues_[launched.demand].priority;
@@ -298,12 +298,12 @@ void Runner::drop_live(std::uint32_t task) {
   (gone.previous == kNone ? first_live_ : tasks_[gone.previous].next) = gone.next;
   if (gone.next != kNone) tasks_[gone.next].previous = gone.previous;
   --live_;
-  if (RuleBook* const rules = classes_.rules()) {
+  if (PlacementLedger* const rules = classes_.rules()) {
     rules->remove(placer_.kind(gone.demand), rules->site(AgentId::from_word(gone.agent)));
   }
 }
 
-void Runner::tell_end(std::uint32_t task, TaskState state, Time now) {
+void Runner::report_end(std::uint32_t task, TaskState state, Time now) {
   Task& ended = tasks_[task];
   if (ended.phase == Phase::Launched && is_lost(state)) {
     census_.never_started(options_.framework, now - ended.since);
@@ -314,7 +314,7 @@ void Runner::tell_end(std::uint32_t task, TaskState state, Time now) {
 
 void Runner::end(std::uint32_t task, const StatusUpdate& status) {
   drop_live(task);
-  tell_end(task, status.state, now_);
+  report_end(task, status.state, now_);
   if (waits_ == nullptr || status.reason != StatusReason::ContainerPreempted) {
     load_->ended(task, status.state, now_, *this);
   } else {

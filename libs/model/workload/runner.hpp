@@ -69,22 +69,22 @@ class RunnerTasks {
   [[nodiscard]] std::uint32_t size() const { return size_; }
   // Returns the task with this number, which must have been added and not forgotten.
   [[nodiscard]] RunnerTask& operator[](std::uint32_t task) {
-    return pages_[task / kPage].tasks[task % kPage];
+    return pages_[task / kPageSize].tasks[task % kPageSize];
   }
   [[nodiscard]] const RunnerTask& operator[](std::uint32_t task) const {
-    return pages_[task / kPage].tasks[task % kPage];
+    return pages_[task / kPageSize].tasks[task % kPageSize];
   }
   // Returns the task with this number, or null if it was never added. The result may also be null
   // for a forgotten task.
   [[nodiscard]] const RunnerTask* find(std::uint32_t task) const {
-    return task < size_ && !pages_[task / kPage].tasks.empty() ? &(*this)[task] : nullptr;
+    return task < size_ && !pages_[task / kPageSize].tasks.empty() ? &(*this)[task] : nullptr;
   }
   // Adds all missing tasks with numbers up to and including `task`.
   void add_up_to(std::uint32_t task);
   void forget(std::uint32_t task);
 
  private:
-  static constexpr std::uint32_t kPage = 512;
+  static constexpr std::uint32_t kPageSize = 512;
   struct Page {
     std::vector<RunnerTask> tasks;
     std::uint32_t forgotten = 0;
@@ -114,7 +114,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
     // ordinary offers.
     Text on_demand;
     Text role = Text("*");
-    TaskTerms tasks = {};
+    TaskPreemptionSettings tasks = {};
   };
 
   // `classes` and `census` must outlive the runner.
@@ -159,7 +159,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   struct Queue {
     std::uint32_t first = kNone;
     std::uint32_t last = kNone;
-    bool hopeless = false;
+    bool never_fits = false;
     Priority priority = 0;
   };
 
@@ -169,7 +169,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   [[nodiscard]] bool is_waiting(std::uint32_t task) const;
   void unlink(std::uint32_t task);
   void show_first(std::uint32_t demand);
-  void tell_wait(std::uint32_t task, bool launched);
+  void report_wait(std::uint32_t task, bool launched);
 
   // These functions are defined in pinned_tasks.cpp.
   void settle_pinning(Calls& calls);
@@ -183,7 +183,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   void launch(std::uint32_t task, const Offer& offer, Placer::Place place, Accept& into);
   void add_live(std::uint32_t task);
   void drop_live(std::uint32_t task);
-  void tell_end(std::uint32_t task, TaskState state, Time now);
+  void report_end(std::uint32_t task, TaskState state, Time now);
   void end(std::uint32_t task, const StatusUpdate& status);
 
   Options options_;
@@ -205,7 +205,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   std::uint64_t live_ = 0;  // The number of tasks that were launched and have not ended.
   // The head of the list of live tasks, which is the task that was launched last.
   std::uint32_t first_live_ = kNone;
-  std::uint32_t waits_told_ = 0;
+  std::uint32_t waits_reported_ = 0;
   Time now_;  // The time of the current callback.
   bool forgets_tasks_;
   bool begun_ = false;

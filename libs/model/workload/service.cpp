@@ -33,7 +33,7 @@ void Service::advance(Time now, Submissions& to) {
 
 void Service::ended(std::uint32_t task, TaskState state, Time now, Submissions& to) {
   if (state == TaskState::Error) {
-    ++given_up_;
+    ++abandoned_;
     return;
   }
   due_.push_back({now + options_.restart_delay, task});

@@ -36,7 +36,7 @@ class Service final : public Load {
   void advance(Time now, Submissions& to) override;
   void launched(std::uint32_t /*task*/) override {}
   void ended(std::uint32_t task, TaskState state, Time now, Submissions& to) override;
-  [[nodiscard]] bool exhausted() const override { return options_.instances == given_up_; }
+  [[nodiscard]] bool exhausted() const override { return options_.instances == abandoned_; }
   [[nodiscard]] TaskScript script(std::uint32_t task, std::uint32_t attempt) const override;
   [[nodiscard]] Text name(std::uint32_t task, std::uint32_t attempt) const override {
     return number_name(task, attempt);
@@ -58,7 +58,7 @@ class Service final : public Load {
   // The pending submissions. Appending keeps them in order of time, because all have the same
   // delay.
   std::deque<Due> due_;
-  std::uint32_t given_up_ = 0;
+  std::uint32_t abandoned_ = 0;
 };
 
 }  // namespace meseta

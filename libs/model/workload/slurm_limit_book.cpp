@@ -4,7 +4,7 @@
 
 namespace meseta {
 
-const SlurmLimitBook::Counter* SlurmLimitBook::Claim::obstacle(
+const SlurmLimitBook::Counter* SlurmLimitBook::Claim::blocking_limit(
     std::span<const JobQueue::Share> shares) const {
   for (const Counter* const counter : enforced) {
     std::int64_t more = amounts[counter->kind];
@@ -17,7 +17,7 @@ const SlurmLimitBook::Counter* SlurmLimitBook::Claim::obstacle(
   return nullptr;
 }
 
-const SlurmLimitBook::Counter* SlurmLimitBook::Claim::lasting_obstacle() const {
+const SlurmLimitBook::Counter* SlurmLimitBook::Claim::permanent_limit() const {
   for (const Counter* const counter : enforced) {
     if (amounts[counter->kind] > counter->most) return counter;
   }
@@ -58,8 +58,8 @@ SlurmLimitBook::Claim SlurmLimitBook::claim(const TraceJob& job,
                                             std::span<const SlurmQos* const> qos,
                                             std::span<const SlurmAssociation* const> associations) {
   const std::int64_t tasks = job.tasks;
-  Claim made{.amounts = {1, (job.cpus_milli * tasks + 999) / 1000, job.mem_mib * tasks,
-                         job.cards * tasks, std::max(job.accounting.nodes, 1U)}};
+  Claim job_claim{.amounts = {1, (job.cpus_milli * tasks + 999) / 1000, job.mem_mib * tasks,
+                              job.cards * tasks, std::max(job.accounting.nodes, 1U)}};
   const std::string user = "user " + job.accounting.user.str() + " in ";
   const std::string account = "account " + job.accounting.account.str();
   Kinds of_group{};
@@ -67,17 +67,17 @@ SlurmLimitBook::Claim SlurmLimitBook::claim(const TraceJob& job,
   Kinds of_account{};
   for (const SlurmQos* const one : qos) {
     const std::string name = "QOS " + one->name;
-    of_group = add(one->limits, name, of_group, made);
-    of_user = add(one->per_user, user + name, of_user, made);
-    of_account = add(one->per_account, (account + " in ") += name, of_account, made);
+    of_group = add(one->limits, name, of_group, job_claim);
+    of_user = add(one->per_user, user + name, of_user, job_claim);
+    of_account = add(one->per_account, (account + " in ") += name, of_account, job_claim);
   }
   for (const SlurmAssociation* const one : associations) {
-    add(one->limits, one->user ? user + account : "account " + one->name, of_group, made);
+    add(one->limits, one->user ? user + account : "account " + one->name, of_group, job_claim);
     if (!one->jobs_max) continue;
     add({{one->jobs_max}}, user + account + " (MaxJobs)",
-        {of_user[SlurmLimits::Jobs] || of_account[SlurmLimits::Jobs]}, made);
+        {of_user[SlurmLimits::Jobs] || of_account[SlurmLimits::Jobs]}, job_claim);
   }
-  return made;
+  return job_claim;
 }
 
 }  // namespace meseta

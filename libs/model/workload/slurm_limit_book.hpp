@@ -37,9 +37,9 @@ class SlurmLimitBook {
 
     // Returns a limit that keeps the job from starting on `shares`, or null if the job may start.
     // If `shares` is empty, the job is assumed to use no additional nodes.
-    [[nodiscard]] const Counter* obstacle(std::span<const JobQueue::Share> shares = {}) const;
+    [[nodiscard]] const Counter* blocking_limit(std::span<const JobQueue::Share> shares = {}) const;
     // Returns a limit that the job exceeds even if no other job runs, or null if there is none.
-    [[nodiscard]] const Counter* lasting_obstacle() const;
+    [[nodiscard]] const Counter* permanent_limit() const;
     // Adds the job's usage to the counters when it starts (`sign` is 1), or subtracts the usage
     // when it ends (`sign` is -1).
     void count(std::span<const JobQueue::Share> shares, std::int64_t sign) const;

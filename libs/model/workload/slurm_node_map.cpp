@@ -7,7 +7,7 @@
 
 namespace meseta {
 
-SlurmNodeMap::SlurmNodeMap(const SlurmPolicy& policy, const RuleBook& rules)
+SlurmNodeMap::SlurmNodeMap(const SlurmPolicy& policy, const PlacementLedger& rules)
     : policy_(policy), rules_(rules), nodes_(rules.sites()) {
   for (const SlurmPolicy::Reservation& one : policy.reservations) {
     const Period period{one.from, one.to, Text(one.name)};
@@ -37,7 +37,7 @@ void SlurmNodeMap::begin(std::span<JobQueue::Agent> agents, Duration now) {
     nodes_[agents[agent].site].agent = agent;
   }
   open_.clear();
-  later_.clear();
+  later_fits_.clear();
   end_groups_.clear();
   for (std::uint32_t node = 0; node < nodes_.size(); ++node) {
     Node& one = nodes_[node];
@@ -53,19 +53,19 @@ void SlurmNodeMap::close(const Mask& nodes) {
 }
 
 void SlurmNodeMap::add(std::uint32_t job, const Shares& shares, Duration end) {
-  later_.clear();
+  later_fits_.clear();
   end_groups_.clear();
   for (const JobQueue::Share& share : shares) {
     agents_[share.agent].free.subtract(share.room);
-    std::vector<Tenant>& jobs = nodes_[node_of_[share.agent]].jobs;
-    jobs.insert(std::ranges::upper_bound(jobs, end, {}, &Tenant::end), {end, job, share.room});
+    std::vector<RunningJob>& jobs = nodes_[node_of_[share.agent]].jobs;
+    jobs.insert(std::ranges::upper_bound(jobs, end, {}, &RunningJob::end), {end, job, share.room});
   }
 }
 
 void SlurmNodeMap::remove(std::uint32_t job, const Shares& shares) {
   for (const JobQueue::Share& share : shares) {
-    std::vector<Tenant>& jobs = nodes_[node_of_[share.agent]].jobs;
-    jobs.erase(std::ranges::find(jobs, job, &Tenant::job));
+    std::vector<RunningJob>& jobs = nodes_[node_of_[share.agent]].jobs;
+    jobs.erase(std::ranges::find(jobs, job, &RunningJob::job));
   }
 }
 
@@ -117,7 +117,7 @@ bool SlurmNodeMap::fits_without_jobs(const Request& request) const {
   std::uint32_t tasks = 0;
   for (std::uint32_t node = 0; node < nodes_.size() && tasks < request.tasks; ++node) {
     if (suits(node, request) && first_gap(node, request, now_) == now_)
-      tasks += later_room(node, request, {}).tasks;
+      tasks += later_fit(node, request, {}).tasks;
   }
   return tasks >= request.tasks;
 }
@@ -125,8 +125,8 @@ bool SlurmNodeMap::fits_without_jobs(const Request& request) const {
 // Imitates Slurm's node selection. Among the rows of consecutive nodes, Slurm takes the smallest
 // row that fits all remaining tasks. If no row does, it takes the largest row and repeats. If only
 // one task remains, that task goes to the fullest node of the chosen row.
-std::vector<SlurmNodeMap::Room> SlurmNodeMap::best_fit(std::span<const Room> rooms,
-                                                       std::uint32_t tasks) {
+std::vector<SlurmNodeMap::Fit> SlurmNodeMap::best_fit(std::span<const Fit> rooms,
+                                                      std::uint32_t tasks) {
   struct Row {
     std::size_t first = 0;
     std::size_t nodes = 0;
@@ -140,17 +140,17 @@ std::vector<SlurmNodeMap::Room> SlurmNodeMap::best_fit(std::span<const Room> roo
     rows.back().tasks += rooms[i].tasks;
     rows.back().space += rooms[i].space;
   }
-  std::vector<Room> chosen;
+  std::vector<Fit> chosen;
   while (tasks > 0) {
     Row& best = *std::ranges::min_element(rows, {}, [&](const Row& row) {
       return row.tasks >= tasks ? std::pair(0, row.space) : std::pair(1, -row.space);
     });
-    std::span<const Room> row = rooms.subspan(best.first, best.nodes);
-    if (tasks == 1) row = {std::ranges::min_element(row, {}, &Room::space), 1};
+    std::span<const Fit> row = rooms.subspan(best.first, best.nodes);
+    if (tasks == 1) row = {std::ranges::min_element(row, {}, &Fit::space), 1};
     for (std::size_t i = 0; i < row.size() && tasks > 0; ++i) {
-      Room& room = chosen.emplace_back(row[i]);
-      room.tasks = std::min(room.tasks, tasks);
-      tasks -= room.tasks;
+      Fit& fit = chosen.emplace_back(row[i]);
+      fit.tasks = std::min(fit.tasks, tasks);
+      tasks -= fit.tasks;
     }
     best = {};
   }
@@ -160,26 +160,26 @@ std::vector<SlurmNodeMap::Room> SlurmNodeMap::best_fit(std::span<const Room> roo
 std::uint32_t SlurmNodeMap::space_at(std::uint32_t node, const Request& request, Duration at,
                                      EndGroups groups) const {
   std::int64_t cpus = agents_[nodes_[node].agent].free.cpus;
-  for (const Tenant& job : nodes_[node].jobs) {
+  for (const RunningJob& job : nodes_[node].jobs) {
     if (expected_end(job, groups) > at) break;
-    cpus += job.room.cpus;
+    cpus += job.capacity.cpus;
   }
   const std::int64_t tasks = cpus / std::max<std::int64_t>(request.need->cpus, 1);
   return static_cast<std::uint32_t>(std::clamp<std::int64_t>(tasks, 1, UINT32_MAX));
 }
 
 SlurmNodeMap::Shares SlurmNodeMap::choose(const Request& request) const {
-  std::vector<Room> rooms;
+  std::vector<Fit> rooms;
   for (const std::uint32_t node : open_) {
     if (const std::uint32_t tasks = tasks_now(node, request))
       rooms.push_back({now_, node, tasks, space_at(node, request, now_, {})});
   }
   Shares shares;
-  for (const Room& room : best_fit(rooms, request.tasks)) {
-    shares.push_back({.agent = nodes_[room.node].agent, .tasks = room.tasks});
+  for (const Fit& fit : best_fit(rooms, request.tasks)) {
+    shares.push_back({.agent = nodes_[fit.node].agent, .tasks = fit.tasks});
     JobQueue::Share& share = shares.back();
     share.room =
-        NodeCapacity(agents_[share.agent].free).take(*request.need, room.tasks, share.cards);
+        NodeCapacity(agents_[share.agent].free).take(*request.need, fit.tasks, share.cards);
   }
   return shares;
 }
@@ -195,12 +195,12 @@ SlurmNodeMap::EndGroups SlurmNodeMap::end_groups(const Request& request) {
   if (!fresh) return groups;
   Duration first = kNever;
   for (std::uint32_t node = 0; node < nodes_.size(); ++node) {
-    const std::vector<Tenant>& jobs = nodes_[node].jobs;
+    const std::vector<RunningJob>& jobs = nodes_[node].jobs;
     if (!jobs.empty() && jobs.front().end < first && suits(node, request)) first = jobs.front().end;
   }
   for (std::uint32_t node = 0; node < nodes_.size(); ++node) {
     if (!suits(node, request)) continue;
-    for (const Tenant& job : nodes_[node].jobs) {
+    for (const RunningJob& job : nodes_[node].jobs) {
       if (job.end >= kNever) break;
       const Duration after = std::max(job.end - first - kFirstWindow / 2 - Duration{1}, Duration{});
       const std::size_t window = std::bit_width(static_cast<std::uint64_t>(after / kFirstWindow));
@@ -214,34 +214,34 @@ SlurmNodeMap::EndGroups SlurmNodeMap::end_groups(const Request& request) {
 
 // Returns the job's end time, rounded up to the end of its group. A job that has exceeded its time
 // limit is expected to end in one second.
-Duration SlurmNodeMap::expected_end(const Tenant& job, EndGroups groups) const {
+Duration SlurmNodeMap::expected_end(const RunningJob& job, EndGroups groups) const {
   const auto group = std::ranges::lower_bound(groups, job.end);
   return std::max(group == groups.end() ? job.end : *group, now_ + seconds(1));
 }
 
-SlurmNodeMap::Room SlurmNodeMap::later_room(std::uint32_t node, const Request& request,
-                                            EndGroups groups) const {
+SlurmNodeMap::Fit SlurmNodeMap::later_fit(std::uint32_t node, const Request& request,
+                                          EndGroups groups) const {
   const JobQueue::Agent& agent = agents_[nodes_[node].agent];
   NodeCapacity free = agent.free;
   free.add(agent.spare);
-  Room room{now_, node, free.copies(*request.need, request.tasks_per_node_max)};
-  for (const Tenant& job : nodes_[node].jobs) {
-    if (room.tasks == request.tasks_per_node_max) break;
-    free.add(job.room);
+  Fit fit{now_, node, free.copies(*request.need, request.tasks_per_node_max)};
+  for (const RunningJob& job : nodes_[node].jobs) {
+    if (fit.tasks == request.tasks_per_node_max) break;
+    free.add(job.capacity);
     const std::uint32_t tasks = free.copies(*request.need, request.tasks_per_node_max);
-    if (tasks > room.tasks) room = {expected_end(job, groups), node, tasks};
+    if (tasks > fit.tasks) fit = {expected_end(job, groups), node, tasks};
   }
-  return room;
+  return fit;
 }
 
-SlurmNodeMap::Rooms& SlurmNodeMap::later_rooms(const Request& request) {
+SlurmNodeMap::Fits& SlurmNodeMap::later_fits(const Request& request) {
   const EndGroups groups = end_groups(request);
-  auto& known = later_[{request.shape, request.tasks_per_node_max}];
+  auto& known = later_fits_[{request.shape, request.tasks_per_node_max}];
   const auto [plain, fresh] = known.try_emplace({Duration{-1}, Text()});
   for (std::uint32_t node = 0; fresh && node < nodes_.size(); ++node) {
     if (!suits(node, request)) continue;
-    const Room room = later_room(node, request, groups);
-    if (room.tasks > 0) plain->second.push(room);
+    const Fit fit = later_fit(node, request, groups);
+    if (fit.tasks > 0) plain->second.push(fit);
   }
   return known.try_emplace({request.length, request.reservation}, plain->second).first->second;
 }
@@ -250,21 +250,21 @@ SlurmNodeMap::Rooms& SlurmNodeMap::later_rooms(const Request& request) {
 // available at that time any more are put back, and the search repeats until enough nodes are
 // available at the same time.
 SlurmNodeMap::Slot SlurmNodeMap::find_slot(const Request& request) {
-  Rooms& unseen = later_rooms(request);
-  Rooms missed;  // Nodes that were available earlier, but not at the current start time.
-  std::vector<Room> seen;
-  std::vector<Room> ready;
+  Fits& unseen = later_fits(request);
+  Fits missed;  // Nodes that were available earlier, but not at the current start time.
+  std::vector<Fit> seen;
+  std::vector<Fit> ready;
   std::uint64_t tasks = 0;
   Slot slot{.from = now_};
-  const auto misses = [&](const Room& room) {
-    const Duration gap = first_gap(room.node, request, slot.from);
+  const auto misses = [&](const Fit& fit) {
+    const Duration gap = first_gap(fit.node, request, slot.from);
     if (gap == slot.from) return false;
-    missed.push({gap, room.node, room.tasks});
-    tasks -= room.tasks;
+    missed.push({gap, fit.node, fit.tasks});
+    tasks -= fit.tasks;
     return true;
   };
   for (;;) {
-    Rooms& next =
+    Fits& next =
         missed.empty() || (!unseen.empty() && missed.top() > unseen.top()) ? unseen : missed;
     const Duration from = next.empty() ? kNever : next.top().from;
     if (tasks >= request.tasks && from > slot.from) {
@@ -272,25 +272,25 @@ SlurmNodeMap::Slot SlurmNodeMap::find_slot(const Request& request) {
       continue;
     }
     if (from > now_ + policy_.bf_window) break;
-    Room room = next.top();
+    Fit fit = next.top();
     next.pop();
-    room.from = first_gap(room.node, request, from);
-    if (room.from > from) {
-      next.push(room);
+    fit.from = first_gap(fit.node, request, from);
+    if (fit.from > from) {
+      next.push(fit);
       continue;
     }
-    if (&next == &unseen) seen.push_back(room);
-    ready.push_back(room);
-    tasks += room.tasks;
+    if (&next == &unseen) seen.push_back(fit);
+    ready.push_back(fit);
+    tasks += fit.tasks;
     slot.from = from;
   }
-  for (const Room& room : seen) unseen.push(room);
+  for (const Fit& fit : seen) unseen.push(fit);
   if (tasks < request.tasks) return {};
-  std::ranges::sort(ready, {}, &Room::node);
+  std::ranges::sort(ready, {}, &Fit::node);
   const EndGroups groups = end_groups(request);
-  for (Room& room : ready) room.space = space_at(room.node, request, slot.from, groups);
-  for (const Room& room : best_fit(ready, request.tasks)) {
-    slot.shares.push_back({.agent = nodes_[room.node].agent});
+  for (Fit& fit : ready) fit.space = space_at(fit.node, request, slot.from, groups);
+  for (const Fit& fit : best_fit(ready, request.tasks)) {
+    slot.shares.push_back({.agent = nodes_[fit.node].agent});
   }
   return slot;
 }

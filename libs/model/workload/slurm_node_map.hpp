@@ -2,8 +2,8 @@
 // reservations, and the periods for which backfilling has planned a job. As in Slurm, a planned job
 // occupies whole nodes.
 //
-// A node is identified by its site in the RuleBook. All times are measured from the start of the
-// run.
+// A node is identified by its site in the PlacementLedger. All times are measured from the start of
+// the run.
 #pragma once
 
 #include <cstdint>
@@ -37,7 +37,7 @@ class SlurmNodeMap {
   };
 
   // `policy` and `rules` must outlive this object.
-  SlurmNodeMap(const SlurmPolicy& policy, const RuleBook& rules);
+  SlurmNodeMap(const SlurmPolicy& policy, const PlacementLedger& rules);
 
   // Returns the nodes that the placement rules of this kind allow. The reference stays valid as
   // long as this object.
@@ -73,29 +73,29 @@ class SlurmNodeMap {
     Duration to;
     Text reservation;
   };
-  struct Tenant {
+  struct RunningJob {
     Duration end;
     std::uint32_t job = 0;
-    NodeCapacity room;
+    NodeCapacity capacity;
   };
   struct Node {
     // The node's agent number, or UINT32_MAX until the node is first offered.
     std::uint32_t agent = UINT32_MAX;
-    std::vector<Tenant> jobs;  // The running jobs, ordered by end time.
+    std::vector<RunningJob> jobs;  // The running jobs, ordered by end time.
     // The reservations, ordered by start time. `planned` has the same order.
     std::vector<Period> reserved;
     std::vector<Period> planned;
   };
   // States that `tasks` tasks fit on `node` from the time `from` on.
-  struct Room {
+  struct Fit {
     Duration from;
     std::uint32_t node = 0;
     std::uint32_t tasks = 0;
     std::uint32_t space = 0;  // The result of space_at(), which only best_fit() uses.
 
-    friend bool operator>(const Room& a, const Room& b) { return a.from > b.from; }
+    friend bool operator>(const Fit& a, const Fit& b) { return a.from > b.from; }
   };
-  using Rooms = std::priority_queue<Room, std::vector<Room>, std::greater<>>;
+  using Fits = std::priority_queue<Fit, std::vector<Fit>, std::greater<>>;
   // The end times of running jobs, grouped into time windows. Each element is the latest end in one
   // window, and the elements are in ascending order.
   using EndGroups = std::span<const Duration>;
@@ -112,17 +112,17 @@ class SlurmNodeMap {
   // Groups the end times of the jobs on the nodes that the request can use. The result is valid
   // until a job starts or a new pass begins.
   [[nodiscard]] EndGroups end_groups(const Request& request);
-  [[nodiscard]] Duration expected_end(const Tenant& job, EndGroups groups) const;
-  [[nodiscard]] Room later_room(std::uint32_t node, const Request& request, EndGroups groups) const;
+  [[nodiscard]] Duration expected_end(const RunningJob& job, EndGroups groups) const;
+  [[nodiscard]] Fit later_fit(std::uint32_t node, const Request& request, EndGroups groups) const;
   // Returns a cached heap that says from when the request's tasks fit on each usable node. Each
   // time is a lower bound for first_gap(), and remains one because new plans can only delay a gap.
-  [[nodiscard]] Rooms& later_rooms(const Request& request);
+  [[nodiscard]] Fits& later_fits(const Request& request);
   // Chooses nodes from `rooms` for `tasks` tasks. `rooms` must be ordered by node, and must have
   // enough capacity for all tasks.
-  [[nodiscard]] static std::vector<Room> best_fit(std::span<const Room> rooms, std::uint32_t tasks);
+  [[nodiscard]] static std::vector<Fit> best_fit(std::span<const Fit> rooms, std::uint32_t tasks);
 
   const SlurmPolicy& policy_;
-  const RuleBook& rules_;
+  const PlacementLedger& rules_;
   std::vector<Node> nodes_;
   std::vector<std::uint32_t> node_of_;     // The node of each agent, indexed by agent number.
   std::map<std::uint32_t, Mask> allowed_;  // The cached results of allowed(), by kind.
@@ -132,10 +132,10 @@ class SlurmNodeMap {
   std::vector<std::uint32_t> open_;
   // The cached results of end_groups(), by Request::shape.
   std::map<std::uint32_t, std::vector<Duration>> end_groups_;
-  // The cached results of later_rooms(), keyed by shape and tasks per node, and then by length and
+  // The cached results of later_fits(), keyed by shape and tasks per node, and then by length and
   // reservation. They are valid until a job starts.
-  std::map<std::pair<std::uint32_t, std::uint32_t>, std::map<std::pair<Duration, Text>, Rooms>>
-      later_;
+  std::map<std::pair<std::uint32_t, std::uint32_t>, std::map<std::pair<Duration, Text>, Fits>>
+      later_fits_;
 };
 
 }  // namespace meseta

@@ -28,7 +28,7 @@ double part_of_highest(const std::vector<Ranked>& all, const Ranked* one) {
 
 // Returns the first time at or after `from` that differs from `beat` by a whole number of
 // intervals.
-Duration next_beat(Duration beat, Duration interval, Duration from) {
+Duration next_tick(Duration beat, Duration interval, Duration from) {
   return from + ((beat - from) % interval + interval) % interval;
 }
 
@@ -42,14 +42,14 @@ SlurmScheduler::SlurmScheduler(const Options& options)
       period_began_(policy_.first_calc % policy_.calc_period - policy_.calc_period),
       last_main_pass_(Duration{} - policy_.batch_sched_delay) {
   for (const SlurmPolicy::Reservation& one : policy_.reservations)
-    edges_.insert({one.from, one.to});
+    reservation_edges_.insert({one.from, one.to});
 }
 
 void SlurmScheduler::add(const JobQueue::Job& entry, const Need& need, const TraceJob& recorded,
                          Duration now) {
   advance(now);
   const JobAccounting& of = recorded.accounting;
-  const bool reserved = lasts(of.reservation);
+  const bool reserved = is_reservation_valid(of.reservation);
   Job& job = jobs_[entry.id] = {
       .id = entry.id,
       .request = {.need = &need,
@@ -68,19 +68,19 @@ void SlurmScheduler::add(const JobQueue::Job& entry, const Need& need, const Tra
   if (!reserved && job.partition->kinds.insert(need.kind).second) {
     for (std::size_t i = 0; i < mask.size(); ++i) mask[i] = mask[i] || (*job.request.allowed)[i];
   }
-  set_terms(job, recorded);
-  if (note_obstacle(job, job.claim.lasting_obstacle())) return;
+  set_accounting(job, recorded);
+  if (note_blocking_limit(job, job.claim.permanent_limit())) return;
   queue_.push_back(&job);
-  want_main_pass();
+  request_main_pass();
 }
 
-bool SlurmScheduler::lasts(const Text& reservation) const {
+bool SlurmScheduler::is_reservation_valid(const Text& reservation) const {
   return !reservation.empty() && std::ranges::any_of(policy_.reservations, [&](const auto& one) {
     return one.to > now_ && one.name == reservation.view();
   });
 }
 
-void SlurmScheduler::set_terms(Job& job, const TraceJob& recorded) {
+void SlurmScheduler::set_accounting(Job& job, const TraceJob& recorded) {
   const JobAccounting& of = recorded.accounting;
   const SlurmQos* const qos = listed_as(policy_.qos, of.qos.view());
   const SlurmPolicy::Partition* const partition =
@@ -114,7 +114,7 @@ void SlurmScheduler::remove(std::uint32_t id, Duration now) {
   advance(now);
   Job& job = jobs_.at(id);
   if (job.shares.empty()) {
-    note_obstacle(job, nullptr);
+    note_blocking_limit(job, nullptr);
     std::erase(queue_, &job);
     sorted_ -= std::min<std::size_t>(sorted_, 1);
   } else {
@@ -123,43 +123,45 @@ void SlurmScheduler::remove(std::uint32_t id, Duration now) {
     nodes_.remove(id, job.shares);
   }
   jobs_.erase(id);
-  want_main_pass();
+  request_main_pass();
 }
 
 void SlurmScheduler::advance(Duration now) {
   now_ = now;
   // Passes over an empty queue are not simulated, but they still delay the next main pass.
   if (queue_.empty()) {
-    if (main_pass_ <= now) last_main_pass_ = std::exchange(main_pass_, kNever);
-    whole_queue_ = backfilling_ = kNever;
+    if (next_main_pass_ <= now) last_main_pass_ = std::exchange(next_main_pass_, kNever);
+    next_full_pass_ = next_backfill_ = kNever;
   }
   if (const std::int64_t periods = (now - period_began_) / policy_.calc_period; periods > 0) {
     tree_.end_periods(periods);
     period_began_ = period_began_ + policy_.calc_period * periods;
     sorted_ = 0;
-    want_passes(now);
+    schedule_passes(now);
   }
-  for (; !edges_.empty() && *edges_.begin() <= now; edges_.erase(edges_.begin())) {
+  for (; !reservation_edges_.empty() && *reservation_edges_.begin() <= now;
+       reservation_edges_.erase(reservation_edges_.begin())) {
     for (Job* const job : queue_) {
-      if (!lasts(job->request.reservation)) job->request.reservation = Text();
+      if (!is_reservation_valid(job->request.reservation)) job->request.reservation = Text();
     }
-    want_main_pass();
+    request_main_pass();
   }
 }
 
-void SlurmScheduler::want_main_pass() {
-  main_pass_ = std::min(
-      main_pass_, std::max(now_ + kSlurmTick / 2, last_main_pass_ + policy_.batch_sched_delay));
-  want_passes(now_);
+void SlurmScheduler::request_main_pass() {
+  next_main_pass_ =
+      std::min(next_main_pass_,
+               std::max(now_ + kSlurmTick / 2, last_main_pass_ + policy_.batch_sched_delay));
+  schedule_passes(now_);
 }
 
 // All of Slurm's timers begin when Slurm starts. The backfill timer begins one tick later.
-void SlurmScheduler::want_passes(Duration from) {
-  whole_queue_ =
-      std::min(whole_queue_, next_beat(policy_.first_calc, policy_.sched_interval, from));
+void SlurmScheduler::schedule_passes(Duration from) {
+  next_full_pass_ =
+      std::min(next_full_pass_, next_tick(policy_.first_calc, policy_.sched_interval, from));
   if (!options_.backfill) return;
-  backfilling_ =
-      std::min(backfilling_, next_beat(policy_.first_calc + kSlurmTick, policy_.bf_interval, from));
+  next_backfill_ = std::min(next_backfill_,
+                            next_tick(policy_.first_calc + kSlurmTick, policy_.bf_interval, from));
 }
 
 // Priorities change at the end of each period. That is worth a pass only if a job is running and
@@ -168,14 +170,14 @@ Duration SlurmScheduler::next() const {
   if (queue_.empty()) return kNever;
   const bool runs =
       std::ranges::any_of(jobs_, [](const auto& one) { return !one.second.shares.empty(); });
-  return std::min({main_pass_, whole_queue_, backfilling_,
+  return std::min({next_main_pass_, next_full_pass_, next_backfill_,
                    runs && free_cpus_ > 0 ? period_began_ + policy_.calc_period : kNever,
-                   edges_.empty() ? kNever : *edges_.begin()});
+                   reservation_edges_.empty() ? kNever : *reservation_edges_.begin()});
 }
 
 bool SlurmScheduler::limited(std::uint32_t id) const {
   const Job& job = jobs_.at(id);
-  return job.obstacle != nullptr || job.claim.obstacle() != nullptr;
+  return job.blocking_limit != nullptr || job.claim.blocking_limit() != nullptr;
 }
 
 std::vector<JobQueue::Start> SlurmScheduler::start(std::span<JobQueue::Agent> agents,
@@ -184,18 +186,18 @@ std::vector<JobQueue::Start> SlurmScheduler::start(std::span<JobQueue::Agent> ag
   // More free CPUs also count as a change, because agents may have joined or returned.
   const std::int64_t before = std::exchange(free_cpus_, 0);
   for (const JobQueue::Agent& agent : agents) free_cpus_ += agent.free.cpus;
-  if (free_cpus_ > before) want_passes(now);
+  if (free_cpus_ > before) schedule_passes(now);
 
-  if (std::min(main_pass_, whole_queue_) <= now) {
+  if (std::min(next_main_pass_, next_full_pass_) <= now) {
     sort_queue();
     nodes_.begin(agents, now);
-    schedule(whole_queue_ <= now ? UINT32_MAX : policy_.default_queue_depth);
+    schedule(next_full_pass_ <= now ? UINT32_MAX : policy_.default_queue_depth);
     last_main_pass_ = now;
-    main_pass_ = kNever;
-    if (whole_queue_ <= now) whole_queue_ = kNever;
+    next_main_pass_ = kNever;
+    if (next_full_pass_ <= now) next_full_pass_ = kNever;
   }
-  if (backfilling_ <= now) {
-    backfilling_ = kNever;
+  if (next_backfill_ <= now) {
+    next_backfill_ = kNever;
     sort_queue();
     nodes_.begin(agents, now);
     backfill();
@@ -203,7 +205,7 @@ std::vector<JobQueue::Start> SlurmScheduler::start(std::span<JobQueue::Agent> ag
   if (starts_.empty()) return {};
   std::erase_if(queue_, [](const Job* job) { return !job->shares.empty(); });
   sorted_ = queue_.size();
-  want_passes(now + Duration{1});
+  schedule_passes(now + Duration{1});
   return std::exchange(starts_, {});
 }
 
@@ -229,7 +231,7 @@ void SlurmScheduler::schedule(std::uint32_t depth) {
   ++pass_;
   std::uint32_t tried = 0;
   for (Job* const job : queue_) {
-    const bool held = note_obstacle(*job, job->claim.obstacle());
+    const bool held = note_blocking_limit(*job, job->claim.blocking_limit());
     if (job->partition->pass == pass_ || tried++ > depth) continue;
     if (held) continue;
     if (nodes_.fits_now(job->request)) {
@@ -256,8 +258,8 @@ void SlurmScheduler::backfill() {
   for (Job* const job : queue_) {
     if (tried == policy_.bf_max_job_test || nodes_.full()) break;
     if (!job->shares.empty()) continue;
-    const bool held = note_obstacle(*job, job->claim.obstacle());
-    if (held && job->obstacle->kind == SlurmLimits::Jobs) continue;
+    const bool held = note_blocking_limit(*job, job->claim.blocking_limit());
+    if (held && job->blocking_limit->kind == SlurmLimits::Jobs) continue;
     if (!may_try(*job->user, policy_.bf_max_job_user) ||
         !may_try(*job->partition, policy_.bf_max_job_part))
       continue;
@@ -267,7 +269,7 @@ void SlurmScheduler::backfill() {
     for (; fits && planned < passed.size(); fits = nodes_.fits_now(job->request)) {
       Job& earlier = *passed[planned++];
       const SlurmNodeMap::Slot slot = nodes_.find_slot(earlier.request);
-      if (!note_obstacle(earlier, earlier.claim.obstacle(slot.shares)))
+      if (!note_blocking_limit(earlier, earlier.claim.blocking_limit(slot.shares)))
         nodes_.plan(slot, earlier.request.length);
     }
     fits ? run(*job) : passed.push_back(job);
@@ -276,7 +278,7 @@ void SlurmScheduler::backfill() {
 
 void SlurmScheduler::run(Job& job) {
   SlurmNodeMap::Shares shares = nodes_.choose(job.request);
-  if (note_obstacle(job, job.claim.obstacle(shares))) return;
+  if (note_blocking_limit(job, job.claim.blocking_limit(shares))) return;
   job.claim.count(shares, 1);
   tree_.change_rate(job.member, job.rate_milli, now_ - period_began_);
   nodes_.add(job.id, shares, now_ + job.request.length);
@@ -285,15 +287,15 @@ void SlurmScheduler::run(Job& job) {
   starts_.push_back({job.id, std::move(shares)});
 }
 
-bool SlurmScheduler::note_obstacle(Job& job, const SlurmLimitBook::Counter* obstacle) {
-  if (std::exchange(job.obstacle, obstacle) != obstacle) {
+bool SlurmScheduler::note_blocking_limit(Job& job, const SlurmLimitBook::Counter* limit) {
+  if (std::exchange(job.blocking_limit, limit) != limit) {
     const Time now = options_.start + now_;
     JobBook::Limited& noted = options_.book.limited()[job.id];
     if (noted.since < now) noted.waited = noted.waited + (now - noted.since);
-    noted.since = obstacle == nullptr ? kTimeMax : now;
-    if (obstacle != nullptr) noted.limit = obstacle->name;
+    noted.since = limit == nullptr ? kTimeMax : now;
+    if (limit != nullptr) noted.limit = limit->name;
   }
-  return obstacle != nullptr;
+  return limit != nullptr;
 }
 
 }  // namespace meseta

@@ -34,7 +34,7 @@ class SlurmScheduler {
   // All referenced objects must outlive the scheduler.
   struct Options {
     const SlurmPolicy& policy;
-    const RuleBook& rules;
+    const PlacementLedger& rules;
     JobBook& book;  // The book in which the scheduler records how long limits block each job.
     Time start;
     std::int64_t cpus_milli = 0;  // The total CPUs of the cluster, in thousandths.
@@ -69,7 +69,7 @@ class SlurmScheduler {
     std::uint32_t id = 0;
     SlurmNodeMap::Request request;
     SlurmLimitBook::Claim claim;
-    const SlurmLimitBook::Counter* obstacle = nullptr;
+    const SlurmLimitBook::Counter* blocking_limit = nullptr;
     Group* partition = nullptr;
     Group* user = nullptr;
     std::uint32_t member = 0;  // The member number of the job's user in the FairTree.
@@ -83,11 +83,11 @@ class SlurmScheduler {
 
   // Returns true if the named reservation exists and has not ended. A job that has missed its
   // reservation runs without it, because the job did run in the recorded log.
-  [[nodiscard]] bool lasts(const Text& reservation) const;
-  void set_terms(Job& job, const TraceJob& recorded);
+  [[nodiscard]] bool is_reservation_valid(const Text& reservation) const;
+  void set_accounting(Job& job, const TraceJob& recorded);
   void advance(Duration now);
-  void want_main_pass();
-  void want_passes(Duration from);  // Schedules the next periodic passes at or after `from`.
+  void request_main_pass();
+  void schedule_passes(Duration from);  // Schedules the next periodic passes at or after `from`.
   void sort_queue();
   void schedule(std::uint32_t depth);
   void backfill();
@@ -95,9 +95,9 @@ class SlurmScheduler {
   // A `most` of 0 means no limit.
   bool may_try(Group& group, std::uint32_t most) const;
   void run(Job& job);
-  // Records which limit blocks the job, where null means none. Returns true if `obstacle` is not
+  // Records which limit blocks the job, where null means none. Returns true if `limit` is not
   // null.
-  bool note_obstacle(Job& job, const SlurmLimitBook::Counter* obstacle);
+  bool note_blocking_limit(Job& job, const SlurmLimitBook::Counter* limit);
 
   Options options_;
   const SlurmPolicy& policy_;
@@ -112,7 +112,7 @@ class SlurmScheduler {
   // The number of jobs at the front of `queue_` that have an up-to-date priority and are sorted.
   std::size_t sorted_ = 0;
   std::vector<JobQueue::Start> starts_;
-  std::set<Duration> edges_;  // The future times at which a reservation begins or ends.
+  std::set<Duration> reservation_edges_;  // The future times at which a reservation begins or ends.
   std::uint64_t pass_ = 0;
   std::int64_t free_cpus_ = 0;  // The free CPUs after the last pass, in thousandths.
 
@@ -120,9 +120,9 @@ class SlurmScheduler {
   Duration period_began_;
   // The times at which the next main pass, the next main pass over the whole queue, and the next
   // backfill pass are due.
-  Duration main_pass_ = kNever;
-  Duration whole_queue_ = kNever;
-  Duration backfilling_ = kNever;
+  Duration next_main_pass_ = kNever;
+  Duration next_full_pass_ = kNever;
+  Duration next_backfill_ = kNever;
   Duration last_main_pass_;
 };
 

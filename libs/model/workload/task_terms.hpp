@@ -1,4 +1,5 @@
-// TaskTerms holds the preemption settings that a framework puts into each task that it launches.
+// TaskPreemptionSettings holds the preemption settings that a framework puts into each task that it
+// launches.
 #pragma once
 
 #include <optional>
@@ -10,7 +11,7 @@
 
 namespace meseta {
 
-struct TaskTerms {
+struct TaskPreemptionSettings {
   // The priorities of the framework's role. If the framework has its own priority, that value
   // replaces `usual`.
   RolePriorities priorities;

@@ -17,7 +17,7 @@ namespace meseta {
 namespace {
 
 // The character that separates a task's name from its attempt number.
-constexpr char kAttempt = '~';
+constexpr char kAttemptSeparator = '~';
 
 Demand demand_of(const TraceJob& job) {
   Demand demand{.cards = job.cards, .card_milli = job.card_milli, .priority = job.priority};
@@ -42,13 +42,13 @@ Demand demand_of(const TraceJob& job) {
 
 TraceReplay::TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32_t> which,
                          std::shared_ptr<const void> owner)
-    : jobs_(jobs), which_(std::move(which)), owner_(std::move(owner)) {
+    : jobs_(jobs), job_indices_(std::move(which)), owner_(std::move(owner)) {
   const auto key = [](const TraceJob& of) {
     return std::tie(of.cpus_milli, of.mem_mib, of.disk_mib, of.cards, of.card_milli, of.models,
                     of.priority, of.rules, of.resources);
   };
   std::map<decltype(key(jobs[0])), std::uint32_t> known;
-  for (std::uint32_t i = 0; i < which_.size(); ++i) {
+  for (std::uint32_t i = 0; i < job_indices_.size(); ++i) {
     CHECK(i == 0 || job(i - 1).submit <= job(i).submit);
     const auto [place, fresh] =
         known.try_emplace(key(job(i)), static_cast<std::uint32_t>(demands_.size()));
@@ -66,7 +66,7 @@ void TraceReplay::begin(Time start) {
 std::uint32_t TraceReplay::tasks_expected() const {
   constexpr std::uint64_t kExpectedMax = 1U << 22U;
   std::uint64_t tasks = 0;
-  for (const std::uint32_t index : which_) tasks += tasks_of(jobs_[index]);
+  for (const std::uint32_t index : job_indices_) tasks += tasks_of(jobs_[index]);
   return static_cast<std::uint32_t>(std::min(tasks, kExpectedMax));
 }
 
@@ -74,7 +74,7 @@ std::uint32_t TraceReplay::tasks_expected() const {
 // its deadline can release a dependent job.
 bool TraceReplay::exhausted() const {
   return chained() ? chains_->exhausted(book_->framework()) && deadlines_.empty()
-                   : submitted_ == which_.size();
+                   : submitted_ == job_indices_.size();
 }
 
 Time TraceReplay::deadline_of(std::uint32_t number) const {
@@ -97,7 +97,7 @@ Time TraceReplay::next() const { return std::min(next_submit(), next_deadline())
 
 void TraceReplay::advance(Time now, Submissions& to) {
   now_ = now;
-  if (chained()) chains_->look(book_->framework(), now - start_);
+  if (chained()) chains_->poll(book_->framework(), now - start_);
   while (next() <= now) {
     if (next_submit() <= next_deadline()) {
       submit_job(to);
@@ -107,7 +107,7 @@ void TraceReplay::advance(Time now, Submissions& to) {
     tasks_[task].waits = false;
     if (book_ != nullptr) book_->task_withdrawn(tasks_[task].job, now);
     to.withdraw(task);
-    end_for_good(task, now);
+    end_permanently(task, now);
     drop_done();
   }
 }
@@ -117,15 +117,15 @@ void TraceReplay::submit_job(Submissions& to) {
   const TraceJob& of = job(submitted_);
   if (book_ != nullptr) book_->add(of.duration, &of);
   // True if find() can locate the job's other tasks from its first task, so that they need no entry
-  // in `named_`.
+  // in `tasks_by_name_`.
   bool follows = false;
   for (std::uint32_t i = 0; i < tasks_of(of); ++i) {
     const auto task = static_cast<std::uint32_t>(tasks_.size());
     Text name(tasks_of(of) == 1 ? of.name : of.name + '.' + std::to_string(i));
     // If a task name is already in use, `#` and the task number are appended to the later one.
-    const bool taken = follows ? named_.contains(name) : find(name).has_value();
+    const bool taken = follows ? tasks_by_name_.contains(name) : find(name).has_value();
     if (taken) name = Text(name.str() + '#' + std::to_string(task));
-    if (taken || !follows) named_.insert(name, task);
+    if (taken || !follows) tasks_by_name_.insert(name, task);
     if (i == 0) follows = !taken;
     tasks_.push_back({.job = submitted_, .name = std::move(name), .index = i});
     submit(task, to);
@@ -158,12 +158,12 @@ void TraceReplay::drop_done() {
 }
 
 void TraceReplay::ended(std::uint32_t task, TaskState state, Time now, Submissions& to) {
-  if (!is_lost(state)) return end_for_good(task, now);
+  if (!is_lost(state)) return end_permanently(task, now);
   now_ = now;
-  now < deadline_of(tasks_[task].job) ? submit(task, to) : end_for_good(task, now);
+  now < deadline_of(tasks_[task].job) ? submit(task, to) : end_permanently(task, now);
 }
 
-void TraceReplay::end_for_good(std::uint32_t task, Time now) {
+void TraceReplay::end_permanently(std::uint32_t task, Time now) {
   if (!chained()) return;
   const std::uint32_t number = tasks_[task].job;
   chains_->task_ended(book_->framework(), positions_[number], now - start_,
@@ -181,7 +181,7 @@ void TraceReplay::preempted(std::uint32_t task, Time now, Submissions& to) {
 TaskScript TraceReplay::script(std::uint32_t task, std::uint32_t) const {
   const TraceJob& of = job(tasks_[task].job);
   if (durations_)
-    return {.runs = durations_(which_[position_of(tasks_[task].job)], tasks_[task].index)};
+    return {.runs = durations_(job_indices_[position_of(tasks_[task].job)], tasks_[task].index)};
   if (!of.duration) return {.outcome = TaskScript::Outcome::Hang};
   const bool failed = of.outcome == TraceOutcome::Failed;
   return {.runs = *of.duration,
@@ -191,7 +191,7 @@ TaskScript TraceReplay::script(std::uint32_t task, std::uint32_t) const {
 Text TraceReplay::name(std::uint32_t task, std::uint32_t attempt) const {
   const Text& first = tasks_[task].name;
   if (attempt == 0) return first;
-  return Text(first.str() + kAttempt + std::to_string(attempt));
+  return Text(first.str() + kAttemptSeparator + std::to_string(attempt));
 }
 
 std::string_view TraceReplay::agent(std::uint32_t task) const {
@@ -216,10 +216,11 @@ std::optional<std::uint32_t> TraceReplay::find(const Text& name) const {
     std::from_chars(bytes.data() + dot + 1, bytes.data() + bytes.size(), index);
   }
   if (index > 0) {
-    const auto* const first = named_.find(Text(std::string(bytes.substr(0, dot + 1)) + '0'));
+    const auto* const first =
+        tasks_by_name_.find(Text(std::string(bytes.substr(0, dot + 1)) + '0'));
     if (first != nullptr && has_it(std::uint64_t{*first} + index)) return found_;
   }
-  const auto* const task = named_.find(name);
+  const auto* const task = tasks_by_name_.find(name);
   if (task == nullptr) return std::nullopt;
   return found_ = *task;
 }
@@ -227,7 +228,7 @@ std::optional<std::uint32_t> TraceReplay::find(const Text& name) const {
 std::optional<Load::Name> TraceReplay::parse(const Text& name) const {
   if (const auto task = find(name)) return Name{*task, 0};
   const std::string_view bytes = name.view();
-  const std::size_t mark = bytes.rfind(kAttempt);
+  const std::size_t mark = bytes.rfind(kAttemptSeparator);
   if (mark == std::string_view::npos) return std::nullopt;
   const auto task = find(Text(bytes.substr(0, mark)));
   if (!task) return std::nullopt;

@@ -56,7 +56,7 @@ class TraceReplay final : public Load {
 
   // Returns the job with this number. Jobs are numbered in the order in which they are submitted.
   [[nodiscard]] const TraceJob& job(std::uint32_t number) const {
-    return jobs_[which_[position_of(number)]];
+    return jobs_[job_indices_[position_of(number)]];
   }
   [[nodiscard]] std::uint32_t job_of(std::uint32_t task) const { return tasks_[task].job; }
   // Makes the replay record its jobs in `book`. Call this before begin(). The book must outlive the
@@ -102,7 +102,7 @@ class TraceReplay final : public Load {
     return since_start ? start_ + *since_start : kTimeMax;
   }
   [[nodiscard]] Time deadline_of(std::uint32_t number) const;
-  void end_for_good(std::uint32_t task, Time now);
+  void end_permanently(std::uint32_t task, Time now);
   [[nodiscard]] Time next_submit() const;
   [[nodiscard]] Time next_deadline() const;
   void submit_job(Submissions& to);
@@ -111,17 +111,17 @@ class TraceReplay final : public Load {
   [[nodiscard]] std::optional<std::uint32_t> find(const Text& name) const;
 
   std::span<const TraceJob> jobs_;
-  std::vector<std::uint32_t> which_;
+  std::vector<std::uint32_t> job_indices_;
   std::shared_ptr<const void> owner_;
   const std::set<std::pair<std::string, std::string>>* unpinned_ = nullptr;
   std::vector<Demand> demands_;
-  // The index in `demands_` of each job's demand, by the job's position in `which_`.
+  // The index in `demands_` of each job's demand, by the job's position in `job_indices_`.
   std::vector<std::uint32_t> demand_of_;
   Time start_;
   Time now_;
   JobBook* book_ = nullptr;
   JobChains* chains_ = nullptr;
-  // Each job's position in `which_`, by job number. Used only with JobChains.
+  // Each job's position in `job_indices_`, by job number. Used only with JobChains.
   std::vector<std::uint32_t> positions_;
   Durations durations_;
   std::uint32_t submitted_ = 0;  // The number of jobs submitted so far.
@@ -129,7 +129,7 @@ class TraceReplay final : public Load {
   // Maps task names to task numbers. For a job with several tasks, only `job.0` is stored, because
   // the other tasks have the following numbers. This keeps the table small enough for the CPU
   // cache.
-  Lookup<Text, std::uint32_t> named_;
+  Lookup<Text, std::uint32_t> tasks_by_name_;
   // A heap of task deadlines. The top entry always belongs to a waiting task.
   std::vector<Deadline> deadlines_;
   bool joined_ = false;

@@ -21,13 +21,13 @@ Time JobRunner::TurnTaker::take_turns(Calls& calls) {
   if (ends || !waits) ends_ = kTimeMax;
   if (in_turn()) {
     on_turn(begins || started, calls);
-    return std::min(ends_, runner_.update_patience());
+    return std::min(ends_, runner_.update_idle_timeout());
   }
   const Pause pause{
       .turn_ended = ends, .started = started, .wants_turn = waits && runner_.undecided_};
   const Time earliest = on_pause(pause, calls);
   begins_ = pause.wants_turn ? std::min(begins_, next_turn(earliest)) : kTimeMax;
-  return std::min(begins_, runner_.update_patience());
+  return std::min(begins_, runner_.update_idle_timeout());
 }
 
 // A cycle has one turn for each framework, followed by a pause as long as one turn. Under a quota

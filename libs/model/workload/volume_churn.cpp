@@ -21,9 +21,9 @@ VolumeChurn::VolumeChurn(Parameters& given)
     : steps_(given.integer("steps", {.preset = 20, .min = 1, .max = 1'000'000})),
       pause_(given.duration("pause", {.preset = minutes(1), .min = seconds(1), .max = days(1)})) {}
 
-std::uint64_t VolumeChurn::below(std::uint64_t bound) {
-  chance_ = LookupHash::mix(chance_ + 1);
-  return (chance_ >> 32U) % bound;
+std::uint64_t VolumeChurn::random_below(std::uint64_t bound) {
+  random_state_ = LookupHash::mix(random_state_ + 1);
+  return (random_state_ >> 32U) % bound;
 }
 
 Text VolumeChurn::new_name() {
@@ -31,23 +31,23 @@ Text VolumeChurn::new_name() {
 }
 
 void VolumeChurn::offered(std::span<const Offer> offers, Time now, Calls& calls) {
-  chance_ += static_cast<std::uint64_t>(now.ns);
+  random_state_ += static_cast<std::uint64_t>(now.ns);
   for (const Offer& offer : offers) {
     const bool has_disk = offer.resources.disk() > Quantity{};
-    if (steps_ == 0 || now < rests_until_ || !has_disk) {
+    if (steps_ == 0 || now < paused_until_ || !has_disk) {
       calls.decline({.offers = {offer.id}, .refuse = has_disk ? pause_ : pause_ * 10});
       continue;
     }
     use(offer, calls);
     --steps_;
-    if (below(2) == 0) rests_until_ = now + pause_;
+    if (random_below(2) == 0) paused_until_ = now + pause_;
   }
   if (steps_ == 0) calls.suppress();
 }
 
 Resource VolumeChurn::create(Resource disk, const Text& id, Accept& call) {
   disk.disk = make_ref(Disk{.persistence_id = id, .container_path = new_name()});
-  disk.shared = below(4) == 0;
+  disk.shared = random_below(4) == 0;
   call.operations.push_back({new_name(), Operation::Create{Resources(disk)}});
   return disk;
 }
@@ -57,7 +57,7 @@ Resource VolumeChurn::create(Resource disk, const Text& id, Accept& call) {
 Resource VolumeChurn::change(Resource volume, const Offer& offer, Accept& call) {
   Resource megabyte = without_volume(volume);
   megabyte.scalar = kChurnedMegabyte;
-  const std::uint64_t what = below(6);
+  const std::uint64_t what = random_below(6);
   if (what < 2) {
     call.operations.push_back({new_name(), Operation::Destroy{Resources(volume)}});
     Resource disk = without_volume(volume);
@@ -78,11 +78,11 @@ Resource VolumeChurn::change(Resource volume, const Offer& offer, Accept& call) 
 
 void VolumeChurn::use(const Offer& offer, Calls& calls) {
   Accept call{.offers = {offer.id}, .refuse = seconds(1)};
-  const Text id("v" + std::to_string(below(3)));
+  const Text id("v" + std::to_string(random_below(3)));
   const std::vector<Resource> volumes = offer.resources.persistent_volumes().list();
   Resource volume;
-  if (!volumes.empty() && below(5) != 0) {
-    volume = volumes[below(volumes.size())];
+  if (!volumes.empty() && random_below(5) != 0) {
+    volume = volumes[random_below(volumes.size())];
     volume.uses = 1;
     volume = change(volume, offer, call);
   } else {
@@ -92,9 +92,9 @@ void VolumeChurn::use(const Offer& offer, Calls& calls) {
     call.operations.push_back({{}, Operation::Reserve{{}, disk}});
     volume = create(disk.list().front(), id, call);
   }
-  if (!volume.persistent_volume() || below(4) == 0) return calls.accept(std::move(call));
+  if (!volume.persistent_volume() || random_below(4) == 0) return calls.accept(std::move(call));
   const Text name = new_name();
-  const Duration runs = seconds(static_cast<std::int64_t>(1 + below(180)));
+  const Duration runs = seconds(static_cast<std::int64_t>(1 + random_below(180)));
   Resources needed(volume);
   needed.add(Resource::of(KnownName::Cpus, Quantity{10}));
   tasks_[name] = offer.agent;
@@ -105,7 +105,7 @@ void VolumeChurn::use(const Offer& offer, Calls& calls) {
                                             .resources = make_ref(std::move(needed)),
                                             .payload = encode(TaskScript{.runs = runs})})}}});
   calls.accept(std::move(call));
-  if (below(8) == 0) calls.kill(name, offer.agent);
+  if (random_below(8) == 0) calls.kill(name, offer.agent);
 }
 
 void VolumeChurn::update(const StatusUpdate& status, Time, Calls&) {

@@ -28,7 +28,7 @@ class VolumeChurn final : public SchedulerPolicy {
   [[nodiscard]] std::vector<Reconcile::Claim> claims() const override;
 
  private:
-  [[nodiscard]] std::uint64_t below(std::uint64_t bound);
+  [[nodiscard]] std::uint64_t random_below(std::uint64_t bound);
   [[nodiscard]] Text new_name();
   [[nodiscard]] Resource create(Resource disk, const Text& id, Accept& call);
   [[nodiscard]] Resource change(Resource volume, const Offer& offer, Accept& call);
@@ -36,12 +36,12 @@ class VolumeChurn final : public SchedulerPolicy {
 
   std::int64_t steps_;  // The number of remaining steps. Each step uses one offer.
   Duration pause_;
-  Time rests_until_;
+  Time paused_until_;
   FrameworkId framework_;
   std::uint64_t names_ = 0;
   // The state of the random generator. It is mixed from the arrival times of offers, so it depends
   // on the run's seed.
-  std::uint64_t chance_ = 0;
+  std::uint64_t random_state_ = 0;
   std::map<Text, AgentId> tasks_;
 };
 

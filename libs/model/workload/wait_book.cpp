@@ -12,10 +12,10 @@ void WaitBook::begin_wait(std::uint32_t task, Time now, std::uint32_t copies) {
 }
 
 void WaitBook::end_wait(std::uint32_t task, Time now) {
-  Task& its = tasks_[task];
-  const Duration wait = std::max(now - its.since, Duration{});
-  if (its.preempted) pairs_.push_back({its.waited, wait, its.copies});
-  its = {.waited = its.preempted ? its.waited + wait : wait};
+  Task& entry = tasks_[task];
+  const Duration wait = std::max(now - entry.since, Duration{});
+  if (entry.preempted) pairs_.push_back({entry.waited, wait, entry.copies});
+  entry = {.waited = entry.preempted ? entry.waited + wait : wait};
 }
 
 std::vector<WaitBook::Pair> WaitBook::pairs(Time end) const {

@@ -7,7 +7,7 @@ namespace meseta {
 void WaitReasons::begin(std::uint32_t demand) {
   Notes& notes = notes_[demand];
   notes.waits = true;
-  notes.looks = looks_;
+  notes.checks = checks_;
   if (notes.listed) return;
   notes.listed = true;
   notes.next = kNone;
@@ -44,8 +44,8 @@ std::vector<std::uint32_t> WaitReasons::waiting(std::size_t count_max) const {
 void WaitReasons::looked(Time now) {
   unlist_ended();
   if (first_ == kNone) return;
-  ++looks_;
-  looked_ = now;
+  ++checks_;
+  last_check_ = now;
   for (std::uint32_t i = 0; i < placer_.offers(); ++i) {
     if (placer_.full(i)) continue;
     // If there is only one demand, record its obstacle directly instead of storing the offer.
@@ -57,12 +57,12 @@ void WaitReasons::remember(std::uint32_t offer) {
   const auto [number, agent_class] = placer_.agent(offer);
   if (number >= seen_.size()) seen_.resize(std::size_t{number} + 1);
   Seen& agent = seen_[number];
-  if (agent.look != 0) {
+  if (agent.check != 0) {
     (agent.newer == kNone ? newest_ : seen_[agent.newer].older) = agent.older;
     if (agent.older != kNone) seen_[agent.older].newer = agent.newer;
   }
   const Resources& left = placer_.left(offer);
-  agent = {.look = looks_,
+  agent = {.check = checks_,
            .older = newest_,
            .agent_class = agent_class,
            .amounts = Placer::amounts_of(left),
@@ -72,11 +72,11 @@ void WaitReasons::remember(std::uint32_t offer) {
 }
 
 void WaitReasons::catch_up(std::uint32_t demand, Notes& notes) const {
-  if (!notes.waits || notes.looks == looks_) return;
+  if (!notes.waits || notes.checks == checks_) return;
   const Placer::Amounts needs = placer_.needs(demand);
   // For each agent class, the reason why it can never run the demand, if there is one.
   std::vector<std::optional<Obstacle>> never;
-  for (std::uint32_t i = newest_; i != kNone && seen_[i].look > notes.looks; i = seen_[i].older) {
+  for (std::uint32_t i = newest_; i != kNone && seen_[i].check > notes.checks; i = seen_[i].older) {
     const Seen& agent = seen_[i];
     while (agent.agent_class >= never.size()) {
       never.push_back(placer_.verdict(demand, static_cast<std::uint32_t>(never.size())));
@@ -89,12 +89,12 @@ void WaitReasons::catch_up(std::uint32_t demand, Notes& notes) const {
     }
     note(notes, {i, agent.agent_class}, why);
   }
-  notes.failed = looked_;
-  notes.looks = looks_;
+  notes.failed = last_check_;
+  notes.checks = checks_;
 }
 
 void WaitReasons::note(Notes& notes, AgentClasses::Agent agent, Obstacle why) const {
-  notes.told.reset();
+  notes.cached.reset();
   if (agent.number >= notes.on.size()) notes.on.resize(std::size_t{agent.number} + 1);
   const std::size_t cells = classes_.classes().size() * kObstacles;
   if (cells > notes.counts.size()) notes.counts.resize(cells);
@@ -108,14 +108,14 @@ void WaitReasons::note(Notes& notes, AgentClasses::Agent agent, Obstacle why) co
 
 bool WaitReasons::failed_since(std::uint32_t demand, Time since) const {
   const Notes& notes = notes_[demand];
-  return (notes.waits && notes.looks < looks_ ? looked_ : notes.failed) >= since;
+  return (notes.waits && notes.checks < checks_ ? last_check_ : notes.failed) >= since;
 }
 
 const ClassObstacles& WaitReasons::told(std::uint32_t demand) {
   Notes& notes = notes_[demand];
   catch_up(demand, notes);
-  if (!notes.told) notes.told = summary(demand, notes);
-  return *notes.told;
+  if (!notes.cached) notes.cached = summary(demand, notes);
+  return *notes.cached;
 }
 
 ClassObstacles WaitReasons::obstacles(std::uint32_t demand) const {

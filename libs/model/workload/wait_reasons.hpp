@@ -58,18 +58,18 @@ class WaitReasons {
     std::uint32_t next = kNone;
     std::uint32_t previous = kNone;
     // The number of messages with offers that have been evaluated for this demand.
-    std::uint64_t looks = 0;
+    std::uint64_t checks = 0;
     Time failed{INT64_MIN};  // The time of the last message in which the demand did not fit.
     // The most recent Obstacle on each agent, indexed by agent number.
     std::vector<std::uint8_t> on;
     // The number of agents for each combination of class and obstacle.
     std::vector<std::uint32_t> counts;
-    std::optional<ClassObstacles> told;  // The cached result of told(), if it is still valid.
+    std::optional<ClassObstacles> cached;  // The cached result of told(), if it is still valid.
   };
   // What remained of an agent's most recent offer.
   struct Seen {
     // The number of the message that had the offer, or 0 if the agent is not in the list.
-    std::uint64_t look = 0;
+    std::uint64_t check = 0;
     std::uint32_t newer = kNone;
     std::uint32_t older = kNone;
     std::uint32_t agent_class = 0;
@@ -93,8 +93,8 @@ class WaitReasons {
   // The remainder of each agent's most recent offer, indexed by agent number.
   std::vector<Seen> seen_;
   std::uint32_t newest_ = kNone;
-  std::uint64_t looks_ = 0;
-  Time looked_{INT64_MIN};
+  std::uint64_t checks_ = 0;
+  Time last_check_{INT64_MIN};
 };
 
 }  // namespace meseta

@@ -39,8 +39,8 @@ constexpr Duration kStepMin = milliseconds(1);
 
 // Tasks cannot be joined if there are placement rules, because the rules count individual tasks.
 bool JobRunner::WholeJobs::joins_tasks() const {
-  const std::shared_ptr<JobHost> its = host();
-  return rules() == nullptr && (!its || its->joins_tasks());
+  const std::shared_ptr<JobHost> job_host = host();
+  return rules() == nullptr && (!job_host || job_host->joins_tasks());
 }
 
 JobRunner::WholeJobs::Run* JobRunner::WholeJobs::run_of(std::uint32_t job) {
@@ -70,15 +70,15 @@ void JobRunner::WholeJobs::run(Placed placed) {
   const std::uint32_t id = placed.job;
   const Job& job = runner_.jobs_[id];
   Run& run = runs_[id] = {std::move(placed.pieces), now() + delays_.start};
-  if (const std::shared_ptr<JobHost> its = host()) {
-    its->run(id, run.pieces, std::move(placed.tasks), delays_.start);
+  if (const std::shared_ptr<JobHost> job_host = host()) {
+    job_host->run(id, run.pieces, std::move(placed.tasks), delays_.start);
   }
   std::uint32_t starting = run.pieces.tasks();
   Duration known = delays_.known + delays_.per_task * starting;
   for (const JobPieces::Piece& piece : run.pieces.all()) {
     known = known + delays_.per_agent * piece.agents;
   }
-  for (const JobPieces::Piece& piece : run.pieces.take_out(down_)) {
+  for (const JobPieces::Piece& piece : run.pieces.take_on_agents(down_)) {
     silent_[piece.agent].push_back({.job = id, .piece = piece, .started = false});
     starting -= piece.tasks();
   }
@@ -114,7 +114,7 @@ void JobRunner::WholeJobs::kill(const Job& job, Calls&) {
   run->step_tasks = static_cast<std::uint32_t>(
       std::max<std::int64_t>(gaps * std::min(run->step, delays_.dying).ns / delays_.dying.ns, 1));
   ends_.emplace(run->alarm, job.entry.id);
-  if (const std::shared_ptr<JobHost> its = host()) its->kill(job.entry.id, dead - now());
+  if (const std::shared_ptr<JobHost> job_host = host()) job_host->kill(job.entry.id, dead - now());
 }
 
 void JobRunner::WholeJobs::end_due_jobs(Calls& calls) {
@@ -140,7 +140,7 @@ void JobRunner::WholeJobs::end_due_jobs(Calls& calls) {
 void JobRunner::WholeJobs::end_tasks(Job& job, std::uint32_t tasks, End how, Calls& calls) {
   runner_.count_ends(how.state, tasks);
   job.live -= tasks;
-  runner_.follow_end(job, job.first, how, calls);
+  runner_.handle_task_end(job, job.first, how, calls);
   if (job.live > 0) return;
   // If all of the job's tasks were lost, its alarm is still pending and must be removed.
   if (const auto run = runs_.extract(job.entry.id)) {
@@ -159,18 +159,19 @@ void JobRunner::WholeJobs::unbook(const Job& job, const JobPieces::Piece& piece)
   for (std::uint32_t i = 0; i < piece.tasks(); ++i) runner_.forget(job.first + piece.task + i);
 }
 
-void JobRunner::WholeJobs::meet(std::uint32_t agent) {
-  if (agent >= met_.size()) met_.resize(agent + std::size_t{1});
+void JobRunner::WholeJobs::add_agent(std::uint32_t agent) {
+  if (agent >= added_.size()) added_.resize(agent + std::size_t{1});
   // If no agent can be lost, the host needs to be told about each agent only once.
-  if (met_[agent] && !runner_.terms_.loses_agents && down_.empty()) return;
-  if (!met_[agent]) numbers_[held().id(agent)] = agent;
-  met_[agent] = true;
+  if (added_[agent] && !runner_.terms_.loses_agents && down_.empty()) return;
+  if (!added_[agent]) numbers_[held().id(agent)] = agent;
+  added_[agent] = true;
   down_.erase(agent);
-  if (const std::shared_ptr<JobHost> its = host()) its->meet(agent, held().id(agent));
+  if (const std::shared_ptr<JobHost> job_host = host())
+    job_host->add_agent(agent, held().id(agent));
 }
 
-void JobRunner::WholeJobs::give_up(std::uint32_t agent) {
-  if (const std::shared_ptr<JobHost> its = host()) its->lose(agent);
+void JobRunner::WholeJobs::lose_agent(std::uint32_t agent) {
+  if (const std::shared_ptr<JobHost> job_host = host()) job_host->lose_agent(agent);
   silence(agent);
 }
 
@@ -185,7 +186,7 @@ void JobRunner::WholeJobs::silence(std::uint32_t agent) {
 
 void JobRunner::WholeJobs::silence_pieces(std::uint32_t job, JobPieces& pieces,
                                           const std::set<std::uint32_t>& agents) {
-  for (const JobPieces::Piece& piece : pieces.take_out(agents)) {
+  for (const JobPieces::Piece& piece : pieces.take_on_agents(agents)) {
     silent_[piece.agent].push_back({.job = job, .piece = piece});
   }
 }

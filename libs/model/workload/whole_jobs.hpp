@@ -86,13 +86,13 @@ class JobRunner::WholeJobs : public JobStarter {
   // Records that `tasks` tasks of the job have ended. Their resources must already have been
   // released.
   void end_tasks(Job& job, std::uint32_t tasks, End how, Calls& calls);
-  // Removes the piece's tasks from the RuleBook, if there are placement rules.
+  // Removes the piece's tasks from the PlacementLedger, if there are placement rules.
   void unbook(const Job& job, const JobPieces::Piece& piece);
 
-  // meet() allows jobs to run on the agent. give_up() marks the agent as lost, so that no job can
-  // run on it.
-  void meet(std::uint32_t agent);
-  void give_up(std::uint32_t agent);
+  // add_agent() allows jobs to run on the agent. lose_agent() marks the agent as lost, so that no
+  // job can run on it.
+  void add_agent(std::uint32_t agent);
+  void lose_agent(std::uint32_t agent);
   // Moves the job's tasks on `agents`, whose machines are down, from `pieces` to silent().
   void silence_pieces(std::uint32_t job, JobPieces& pieces, const std::set<std::uint32_t>& agents);
   void lose_silent_tasks(std::uint32_t agent, Calls& calls);
@@ -127,13 +127,14 @@ class JobRunner::WholeJobs : public JobStarter {
   std::map<std::uint32_t, Run> runs_;  // The running jobs, by job id.
   // The next release time of each running job, paired with the job's id.
   std::set<std::pair<Time, std::uint32_t>> ends_;
-  // The agents that are down or lost. meet() removes an agent from this set.
+  // The agents that are down or lost. add_agent() removes an agent from this set.
   std::set<std::uint32_t> down_;
   // The tasks on agents whose machines are down, by agent number.
   std::map<std::uint32_t, std::vector<Silent>> silent_;
-  // The number of each agent for which meet() was called.
+  // The number of each agent for which add_agent() was called.
   std::map<AgentId, std::uint32_t> numbers_;
-  std::vector<bool> met_;  // For each agent number, true if meet() was ever called for the agent.
+  std::vector<bool>
+      added_;  // For each agent number, true if add_agent() was ever called for the agent.
 };
 
 }  // namespace meseta

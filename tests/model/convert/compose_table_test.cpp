@@ -65,8 +65,7 @@ std::string table_of(const std::string& heading, const std::string& column,
     }
     previous = row.keys;
     table += "\n|";
-    for (const std::string& key : parts_between(' ', std::string(row.keys)))
-      table += " `" + key + "`";
+    for (const std::string& key : split_text(' ', std::string(row.keys))) table += " `" + key + "`";
     table += " | " + text + " |";
   }
   return table + "\n";
@@ -119,7 +118,7 @@ TEST(ComposeNotes, ARestrictionThatIsLostIsAWarningOfItsService) {
     const Conversion made = with_keys(keys);
     EXPECT_THAT(made.notes.front(), StartsWith("warning: compose.yaml:1: services.a.")) << keys;
     EXPECT_THAT(made.text, HasSubstr("warnings:")) << keys;
-    EXPECT_THAT(made.obstacles, IsEmpty()) << keys;
+    EXPECT_THAT(made.problems, IsEmpty()) << keys;
   }
 }
 
@@ -153,7 +152,7 @@ TEST(ComposeNotes, AnOlderMasterGetsNoNewerKeyAndTheUserIsTold) {
         "dns_opt: [edns0]", "sysctls: [net.core.somaxconn=1]", "init: true", "stop_signal: INT",
         "gpus: all", "restart: on-failure", "healthcheck: {retries: 2}", "pid: host"}) {
     const Conversion made = with_keys(keys, /*with_project=*/false);
-    const std::string key = parts_between(':', keys).front();
+    const std::string key = split_text(':', keys).front();
     EXPECT_EQ(made.text, with_keys("", /*with_project=*/false).text) << keys;
     EXPECT_THAT(made.notes, Contains(HasSubstr("services.a." + key))) << keys;
   }
@@ -173,9 +172,9 @@ TEST(ComposeCommand, ALongOneIsKeptOrIsAnObstacle) {
     return with_keys("command: [sh, -c, " + std::string(bytes, 'x') + "]", with_project);
   };
   EXPECT_THAT(with_word(131'071, true).text, HasSubstr(std::string(131'071, 'x')));
-  EXPECT_THAT(with_word(131'072, true).obstacles, SizeIs(1));
-  EXPECT_THAT(with_word(32'768, false).obstacles, IsEmpty());
-  EXPECT_THAT(with_word(32'769, false).obstacles, SizeIs(1));
+  EXPECT_THAT(with_word(131'072, true).problems, SizeIs(1));
+  EXPECT_THAT(with_word(32'768, false).problems, IsEmpty());
+  EXPECT_THAT(with_word(32'769, false).problems, SizeIs(1));
 }
 
 TEST(ComposeNetworks, TheyHaveTheNamesOfDockerAndTheirAgreements) {

@@ -40,7 +40,7 @@ Result<Conversion> converted(const DrawnProject& project, const Deployment& how)
                        .folder = folder,
                        .result_folder = folder,
                        .private_network = project.private_network,
-                       .default_space = how.login,
+                       .default_namespace = how.login,
                        .content_of = content_of,
                        .with_project = !how.is_released,
                        .asks_cluster = !how.is_converted});
@@ -183,8 +183,8 @@ std::string ComposeWorld::audit(const std::string& space, const DrawnProject& pr
 ComposeWorld::Outcome ComposeWorld::up(const DrawnProject& project, const Deployment& how) {
   const auto conversion = converted(project, how);
   if (!conversion) return {conversion.error().message};
-  for (const std::string& obstacle : conversion->obstacles) {
-    if (!conversion->cures.contains(obstacle)) return {obstacle};
+  for (const std::string& obstacle : conversion->problems) {
+    if (!conversion->exemptions.contains(obstacle)) return {obstacle};
   }
   const auto stack = parse_stack({.text = conversion->text, .overrides = how.overrides});
   if (!stack) return {stack.error().message};
@@ -192,7 +192,7 @@ ComposeWorld::Outcome ComposeWorld::up(const DrawnProject& project, const Deploy
   State next = state;
   if (const auto done = services::make_change({.stack = *stack}, next); !done)
     return {done.error().message};
-  for (const auto& [obstacle, cure] : conversion->cures) {
+  for (const auto& [obstacle, cure] : conversion->exemptions) {
     if (!place_at(*next.find(cure.service), cure.target)) return {obstacle};
   }
   Outcome outcome{.left_behind = services::plan_data(*stack, state)->left_behind};

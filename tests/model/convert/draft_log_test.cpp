@@ -41,7 +41,7 @@ RC_GTEST_PROP(DraftLog, TheSecondRunGivesWhatJudgingEachEditGives, ()) {
   DraftLog log;
   ForeignNotes first{.log = &log};
   draft_by(choices, first);
-  log.judge();
+  log.validate();
   ForeignNotes second{.log = &log};
   RC_ASSERT(draft_by(choices, second) == expected);
   RC_ASSERT(second.lines == obvious.lines);
@@ -57,7 +57,7 @@ TEST(DraftLog, AKeyIsNoLongerJudgedAfterManyRefusalsButTheOtherKeysAre) {
     DraftLog log;
     ForeignNotes first{.log = &log};
     draft_by(choices, first);
-    log.judge();
+    log.validate();
     ForeignNotes second{.log = &log};
     ForeignNotes obvious;
     const std::string text = draft_by(choices, second);
@@ -89,8 +89,8 @@ RC_GTEST_PROP(StackDraft, RefusesJustTheDependenciesThatCloseACycle, ()) {
   for (int step = 0; step < 30; ++step) {
     const int one = *any;
     const int other = *any;
-    const bool waits = stack.let_wait(*stack.find(std::to_string(one)), std::to_string(other),
-                                      false, {root, notes});
+    const bool waits = stack.add_dependency(*stack.find(std::to_string(one)), std::to_string(other),
+                                            false, {root, notes});
     RC_ASSERT(waits == !reaches(other, one));
     if (waits) edges.emplace(one, other);
   }

@@ -48,8 +48,8 @@ TEST(ExternalSection, ARuleHasPatternsTimesAndShares) {
                           .unhealthy_per_million = 250'000,
                           .unhealthy_after = Distribution::fixed(seconds(5))};
   EXPECT_EQ(made->external.tasks, std::vector{expected});
-  EXPECT_TRUE(unused_external(*made));
-  EXPECT_FALSE(unused_external(parse("external:\n").value()));
+  EXPECT_TRUE(unused_external_warning(*made));
+  EXPECT_FALSE(unused_external_warning(parse("external:\n").value()));
 }
 
 TEST(ExternalSection, AnExecutorSendsOneThingForEachStateThatItCanHave) {
@@ -125,14 +125,14 @@ TEST(ExternalSection, EachFaultIsReadAsItWasWritten) {
     faults.push_back({.kind = kind.kind, .trigger = {.delay = milliseconds(1'500)}});
     for (const std::string_view name : trigger_names()) {
       const FaultTrigger trigger{*find_trigger(name), 7, nanoseconds(1'234'567)};
-      if (kind.follows(trigger.on)) faults.push_back({kind.kind, trigger, seconds(90)});
+      if (kind.allows_trigger(trigger.on)) faults.push_back({kind.kind, trigger, seconds(90)});
     }
   }
   for (const FaultKind& kind : fault_kinds()) {
     if (kind.victims == FaultKind::Frameworks) continue;
     ExternalFault fault{.cluster = {.kind = kind.kind, .size = kind.size_max},
-                        .of_its_agent = kind.hits(FaultKind::Agents)};
-    if (!fault.of_its_agent) fault.cluster.master = "0";
+                        .targets_framework_agent = kind.hits(FaultKind::Agents)};
+    if (!fault.targets_framework_agent) fault.cluster.master = "0";
     if (kind.heals != FaultKind::Heals::AtOnce) fault.heal = minutes(2);
     faults.push_back(fault);
   }

@@ -79,12 +79,12 @@ jobs:
 
 TEST(ServicesFile, DataHaveTheRoleOfTheNamespace) {
   const std::string text = web("data: /d");
-  EXPECT_EQ(task_in({.text = text + "namespace: a", .default_space = "c"}).role, "a");
-  EXPECT_EQ(task_in({.text = text + "namespace: a", .space = "b"}).role, "b");
-  EXPECT_EQ(task_in({.text = text, .default_space = "c"}).role, "c");
-  EXPECT_EQ(task_in({.text = web("data: /d, role: r"), .space = "b"}).role, "r");
-  EXPECT_EQ(task_in({.text = web(""), .space = "b"}).role, "*");
-  EXPECT_FALSE(parse_stack({.text = text, .space = "../b"}));
+  EXPECT_EQ(task_in({.text = text + "namespace: a", .default_namespace = "c"}).role, "a");
+  EXPECT_EQ(task_in({.text = text + "namespace: a", .namespace_name = "b"}).role, "b");
+  EXPECT_EQ(task_in({.text = text, .default_namespace = "c"}).role, "c");
+  EXPECT_EQ(task_in({.text = web("data: /d, role: r"), .namespace_name = "b"}).role, "r");
+  EXPECT_EQ(task_in({.text = web(""), .namespace_name = "b"}).role, "*");
+  EXPECT_FALSE(parse_stack({.text = text, .namespace_name = "../b"}));
 }
 
 TEST(ServicesFile, ShortFormsGiveTheSameTask) {

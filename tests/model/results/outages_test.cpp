@@ -106,7 +106,7 @@ RC_GTEST_PROP(HeadcountProperty, IsThatOfATableOfSeconds, ()) {
   constexpr std::int64_t kEnd = 40;
   const auto wanted = *rc::gen::inRange<std::int64_t>(1, 5);
   Headcount headcount;
-  headcount.want(after_s(0), static_cast<std::uint32_t>(wanted));
+  headcount.set_wanted(after_s(0), static_cast<std::uint32_t>(wanted));
   std::vector<std::int64_t> running(kEnd);
   for (int tasks = *rc::gen::inRange(0, 12); tasks > 0; --tasks) {
     const auto from = *rc::gen::inRange<std::int64_t>(0, kEnd);
@@ -117,7 +117,7 @@ RC_GTEST_PROP(HeadcountProperty, IsThatOfATableOfSeconds, ()) {
   }
   std::int64_t served = 0;
   for (const std::int64_t tasks : running) served += std::min(tasks, wanted);
-  const Outage outage = headcount.until(after_s(kEnd)).outage;
+  const Outage outage = headcount.figures_until(after_s(kEnd)).outage;
   RC_ASSERT(outage.seconds_milli == (kEnd * wanted - served) * 1'000);
   RC_ASSERT(outage.availability().value == served * 1'000'000 / (kEnd * wanted));
 }

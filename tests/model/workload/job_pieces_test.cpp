@@ -19,9 +19,9 @@ AgentByTask agents_of(const std::vector<JobPieces::Piece>& pieces) {
   AgentByTask agents;
   for (const JobPieces::Piece& piece : pieces) {
     RC_ASSERT(piece.tasks() > 0U);
-    RC_ASSERT(piece.room.cpus == kCpusOfTask * piece.each);
+    RC_ASSERT(piece.capacity.cpus == kCpusOfTask * piece.tasks_per_agent);
     for (std::uint32_t i = 0; i < piece.tasks(); ++i) {
-      RC_ASSERT(agents.emplace(piece.task + i, piece.agent + i / piece.each).second);
+      RC_ASSERT(agents.emplace(piece.task + i, piece.agent + i / piece.tasks_per_agent).second);
     }
   }
   return agents;
@@ -46,7 +46,7 @@ RC_GTEST_PROP(JobPieces, EachTaskIsTakenOnceWithItsAgentAndItsRoom, ()) {
     AgentByTask expected = left;
     std::erase_if(expected, [&](const auto& task) { return !lost.contains(task.second); });
     std::erase_if(left, [&](const auto& task) { return lost.contains(task.second); });
-    RC_ASSERT(agents_of(pieces.take_out(lost)) == expected);
+    RC_ASSERT(agents_of(pieces.take_on_agents(lost)) == expected);
 
     const std::uint32_t one = *rc::gen::inRange(0U, 60U);
     const std::vector<JobPieces::Span> spans{{one}, {one + *rc::gen::inRange(1U, 9U)}};

@@ -8,11 +8,11 @@
 namespace meseta::rule_book_test {
 namespace {
 
-RC_GTEST_PROP(RuleBook, AllowsTheSameSitesWhenItIsAskedForAll, (std::uint32_t seed)) {
+RC_GTEST_PROP(PlacementLedger, AllowsTheSameSitesWhenItIsAskedForAll, (std::uint32_t seed)) {
   placement::testing::Dice dice(seed);
   placement::Layout layout = dice.layout();
   layout.classes[0].terms.cordoned = dice.below(2) == 0;
-  RuleBook book(layout, nullptr, {});
+  PlacementLedger book(layout, nullptr, {});
   for (int step = 0; step < 20; ++step) {
     std::vector<bool> classes(book.classes(), true);
     classes[dice.below(classes.size())] = dice.below(2) == 0;

@@ -36,11 +36,11 @@ Result<std::string> convert_as_told(const Flags& flags) {
   TRY(text);
   const auto out = flags.get("out");
   convert::ForeignFile file = foreign_file(path, *text, out.value_or("-"));
-  file.space = flags.get("namespace").value_or("");
+  file.namespace_name = flags.get("namespace").value_or("");
   file.private_network = !flags.has("no-private-network");
   const auto made = convert::convert_file(file);
   TRY(made);
-  for (const std::string& one : made->obstacles) complain("will not work: " + one);
+  for (const std::string& one : made->problems) complain("will not work: " + one);
   for (const std::string& note : made->notes) complain(note);
   if (!out) return made->text;
   TRY(write_file(*out, made->text));

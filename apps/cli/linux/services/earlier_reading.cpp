@@ -126,7 +126,7 @@ Result<services::Stack> read_file_to_take_down(const Flags& flags, ServicesFile 
     ServicesFile converted = file;
     const auto conversion = convert_if_compose(converted, choice);
     TRY(conversion);
-    has_further_inputs = !conversion->further_inputs.empty();
+    has_further_inputs = !conversion->extra_inputs.empty();
     return parse_stack(converted);
   };
   auto whole = read(compose_choice_in(flags));

@@ -129,10 +129,10 @@ Result<void> keep_listings(const Flags& flags) {
   const char* const usual = std::getenv("MESETA_NAMESPACE");
   auto stack = parse_stack({.name = path,
                             .text = *text,
-                            .space = flags.get("namespace").value_or(""),
-                            .default_space = usual == nullptr ? "" : usual,
+                            .namespace_name = flags.get("namespace").value_or(""),
+                            .default_namespace = usual == nullptr ? "" : usual,
                             .trusted = true,
-                            .listings_suffice = true});
+                            .allows_no_services = true});
   TRY(stack);
   if (stack->space.empty()) {
     return refuse(path + ": no namespace; expected `namespace` in the file, or --namespace");

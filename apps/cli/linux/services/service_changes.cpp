@@ -150,7 +150,8 @@ Result<int> take_file_down(const Flags& flags, Duration wait) {
   const auto space = default_namespace(flags);
   TRY(space);
   const auto stack = read_file_to_take_down(
-      flags, {.name = flags.argument(), .overrides = flags.all("set"), .default_space = *space});
+      flags,
+      {.name = flags.argument(), .overrides = flags.all("set"), .default_namespace = *space});
   TRY(stack);
   const auto deployed = namespace_to_take_down(flags, *stack);
   TRY(deployed);

@@ -16,10 +16,10 @@ namespace fs = std::filesystem;
 Result<convert::Conversion> convert_if_compose(ServicesFile& file, const ComposeChoice& choice) {
   if (!convert::is_compose_file(file.name, file.text)) return {};
   convert::ForeignFile foreign = foreign_file(file.name, file.text, file.name);
-  foreign.space = choice.named_space;
-  foreign.default_space = choice.named_space.empty() ? choice.login_space : choice.named_space;
+  foreign.namespace_name = choice.named_space;
+  foreign.default_namespace = choice.named_space.empty() ? choice.login_space : choice.named_space;
   foreign.with_project = choice.with_project;
-  foreign.alone = choice.alone;
+  foreign.single_file = choice.alone;
   foreign.asks_cluster = true;
   auto made = convert::convert_file(foreign);
   if (made) file.text = made->text;
@@ -49,11 +49,11 @@ Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& ch
   file.trusted = true;
   auto converted = convert_if_compose(file, choice);
   TRY(converted);
-  const auto has_cure = [&](const std::string& one) { return converted->cures.contains(one); };
-  if (!std::ranges::all_of(converted->obstacles, has_cure)) {
+  const auto has_cure = [&](const std::string& one) { return converted->exemptions.contains(one); };
+  if (!std::ranges::all_of(converted->problems, has_cure)) {
     return StackFile{.file = std::move(file),
-                     .obstacles = std::move(converted->obstacles),
-                     .further_inputs = std::move(converted->further_inputs)};
+                     .obstacles = std::move(converted->problems),
+                     .further_inputs = std::move(converted->extra_inputs)};
   }
   std::vector<std::string> unused;
   auto stack = parse_stack(file, unused);
@@ -68,8 +68,8 @@ Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& ch
                  .folder = path.parent_path(),
                  .notes = std::move(converted->notes),
                  .compose_text = converted->text.empty() ? "" : *text,
-                 .cures = std::move(converted->cures),
-                 .further_inputs = std::move(converted->further_inputs),
+                 .cures = std::move(converted->exemptions),
+                 .further_inputs = std::move(converted->extra_inputs),
                  .is_alone = choice.alone};
   if (const auto done = complete_services(made.stack, sources_on_disk(made.folder, made.sources));
       !done) {

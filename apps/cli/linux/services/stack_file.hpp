@@ -27,7 +27,7 @@ struct StackFile {
   std::string compose_text = {};
   // Problems found by the Compose conversion that do not apply if the cluster already has the data.
   // Each problem's text maps to the volume mount whose existence resolves the problem.
-  std::multimap<std::string, convert::Conversion::Cure> cures = {};
+  std::multimap<std::string, convert::Conversion::Exemption> cures = {};
   // All problems that prevent the Compose file from working, if at least one of them is not in
   // `cures`. In that case `stack` is empty.
   std::vector<std::string> obstacles = {};

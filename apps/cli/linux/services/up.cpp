@@ -259,7 +259,7 @@ Result<int> up_with_file(const Flags& flags, const std::string& path) {
   const auto space = default_namespace(flags);
   TRY(space);
   auto read = read_file_to_deploy(
-      flags, {.name = path, .overrides = flags.all("set"), .default_space = *space});
+      flags, {.name = path, .overrides = flags.all("set"), .default_namespace = *space});
   TRY(read);
   const auto fitted = fit_to_cluster(flags, *read);
   // Report problems in the file first, even if the failure was that no master answered.

@@ -102,7 +102,7 @@ void RealWorld::wake_frameworks(const Handled& what) {
   if (what.event.body.is<Boot>() && what.event.as<Boot>().role == Boot::Role::Scheduler) {
     nodes_[what.event.as<Boot>().index] = what.target;
   }
-  for (const std::uint32_t framework : cast_.take_unaware()) {
+  for (const std::uint32_t framework : cast_.take_frameworks_to_wake()) {
     const auto node = nodes_.find(framework);
     if (node == nodes_.end()) continue;
     daemon_->reactor().loop().post(node->second, ScenarioComponents::wake_alarm(), what.now);
@@ -111,7 +111,7 @@ void RealWorld::wake_frameworks(const Handled& what) {
 
 void RealWorld::handled(const Handled& what, std::span<const Want> wants) {
   if (options_.observer != nullptr) options_.observer->handled(what, wants);
-  if (cast_.chained()) wake_frameworks(what);
+  if (cast_.has_job_chains()) wake_frameworks(what);
   series_.see(usage_.running(), census_.total().pending);
   for (const Want& want : wants) {
     if (want.verb != Want::Verb::Launch) continue;

@@ -42,9 +42,9 @@ void describe_for_usage(const UsageTask& task, UsageLine& line) {
   line.text("principal", task.principal);
   line.amounts("resources", task.resources);
   if (task.priority) line.key("priority").fixed(*task.priority, 0);
-  if (task.wanted) line.time("wanted", *task.wanted);
+  if (task.wanted_since) line.time("wanted", *task.wanted_since);
   line.time("start", task.start);
-  if (task.found) line.key("found").boolean(true);
+  if (task.reported_by_agent) line.key("found").boolean(true);
   if (task.executor) line.key("executor").boolean(true);
 }
 

@@ -116,17 +116,20 @@ void UsageRecorder::add_task(const MasterNews& news, const Handled& what) {
       .start = what.now,
       // A task is `found` if a registering agent has reported it. The tasks of an agent that was
       // unreachable are added only at the Stored event that completes its registration.
-      .found = what.event.kind() == kind_of<RegisterAgent> || what.event.kind() == kind_of<Stored>,
+      .reported_by_agent =
+          what.event.kind() == kind_of<RegisterAgent> || what.event.kind() == kind_of<Stored>,
       .executor = static_cast<bool>(info.executor)});
   const TaskId id{status.framework, status.task};
-  if (const auto said = reports_.find(status.agent); task->found && said != reports_.end()) {
+  if (const auto said = reports_.find(status.agent);
+      task->reported_by_agent && said != reports_.end()) {
     const auto since = said->second.since.find(id);
     if (since != said->second.since.end()) task->start = std::min(since->second, what.now);
   }
   if (is_terminal(status.state)) {
     return enqueue({.task = task, .end = task->start, .state = to_string(status.state)}, what.now);
   }
-  if (!task->found) task->wanted = demands_.take(what.event, status.framework, role, info);
+  if (!task->reported_by_agent)
+    task->wanted_since = demands_.take(what.event, status.framework, role, info);
   tasks_[id] = task;
   enqueue({.task = task}, what.now);
 }

@@ -245,7 +245,7 @@ Result<void> read_sent_stack(RequestKeys& keys, const std::string& space,
   const std::filesystem::path path = keys.text("path");
   ServicesFile file{.name = path.empty() ? "file" : path.string(),
                     .text = keys.text("file", SIZE_MAX),
-                    .space = space};
+                    .namespace_name = space};
   keys.expect(!file.text.empty(), "file", "the text of a services file");
   for (const Json item : keys.list("set")) {
     keys.expect(item.is_string(), "set", "strings such as services.web.instances=5");

@@ -15,7 +15,7 @@ namespace {
 TEST(RangeCapacity, AJobOnAThousandAgentsHasOneRangeAndLeavesNone) {
   RangeCapacity capacity;
   for (int agent = 0; agent < 1024; ++agent) capacity.add({.cpus = 4000, .mem = 8000});
-  const JobPieces::Piece piece{.agent = 10, .agents = 1000, .each = 4};
+  const JobPieces::Piece piece{.agent = 10, .agents = 1000, .tasks_per_agent = 4};
   const Resources task = *parse_resources("cpus:1;mem:2");
 
   EXPECT_EQ(capacity.take(piece, task), std::nullopt);
@@ -39,10 +39,10 @@ RC_GTEST_PROP(RangeCapacity, ItFindsTheFirstAgentThatHasTooLittle, ()) {
     const std::uint32_t first = *rc::gen::inRange(0U, kAgents);
     const JobPieces::Piece piece{.agent = first,
                                  .agents = *rc::gen::inRange(1U, kAgents - first + 1),
-                                 .each = *rc::gen::inRange(1U, 4U)};
+                                 .tasks_per_agent = *rc::gen::inRange(1U, 4U)};
     std::optional<std::uint32_t> full;
     for (std::uint32_t agent = first; agent < first + piece.agents; ++agent) {
-      free[agent] -= piece.each;
+      free[agent] -= piece.tasks_per_agent;
       if (free[agent] < 0 && !full) full = agent;
     }
     RC_ASSERT(capacity.take(piece, task).value_or(kAgents) == full.value_or(kAgents));
@@ -50,7 +50,8 @@ RC_GTEST_PROP(RangeCapacity, ItFindsTheFirstAgentThatHasTooLittle, ()) {
     if (running.size() < 3) continue;
     const auto ended = running.begin() + *rc::gen::inRange(0, 3);
     capacity.give_back(*ended, task);
-    for (std::uint32_t i = 0; i < ended->agents; ++i) free[ended->agent + i] += ended->each;
+    for (std::uint32_t i = 0; i < ended->agents; ++i)
+      free[ended->agent + i] += ended->tasks_per_agent;
     running.erase(ended);
   }
 }
