@@ -55,10 +55,10 @@ double deliver(services::NetworkTables& tables, private_network::RouterKeeper& k
 
 void measure(const std::string& work, std::uint32_t count, std::uint32_t rounds) {
   const PrivateNetwork network;
-  services::NetworkTables tables({.tunnel = services::NetworkTerms::Tunnel::Vxlan}, {});
+  services::NetworkTables tables({.tunnel = services::NetworkSettings::Tunnel::Vxlan}, {});
   for (std::uint32_t i = 0; i < kAgents; ++i)
-    tables.hear({.link = i, .endpoint = {PrivateNetwork::kHostIp + i, kPort}, .agents = {i + 1}},
-                {});
+    tables.on_report(
+        {.link = i, .endpoint = {PrivateNetwork::kHostIp + i, kPort}, .agents = {i + 1}}, {});
   for (std::uint32_t i = 0; i < count; ++i) tables.put(entry_of(i, 0));
   private_network::RouterKeeper keeper(work, kPort);
   const double whole = deliver(tables, keeper);
@@ -97,11 +97,12 @@ void measure_new_leader(std::uint32_t agents, std::uint32_t count, bool shares_b
   };
   const double before = processor_seconds();
   for (std::uint32_t i = 0; i < agents; ++i) {
-    tables.hear({.link = i, .endpoint = {PrivateNetwork::kHostIp + i, kPort}, .agents = {i + 1}},
-                {.key = std::string(42, 'B') + "A="});
+    tables.on_report(
+        {.link = i, .endpoint = {PrivateNetwork::kHostIp + i, kPort}, .agents = {i + 1}},
+        {.key = std::string(42, 'B') + "A="});
     if ((i + 1) % kAgentsOfFlush != 0) continue;
     for (const services::NetworkTables::Delivery& delivery : tables.take_updates({})) {
-      if (shares_bytes || !delivery.update.whole) {
+      if (shares_bytes || !delivery.update.is_full_table) {
         delivery.encode(send);
         continue;
       }
@@ -117,10 +118,10 @@ void measure_new_leader(std::uint32_t agents, std::uint32_t count, bool shares_b
 // No peer answers, which costs as much: the probes go out either way.
 void measure_idle(const std::string& work, std::chrono::seconds span) {
   const PrivateNetwork network;
-  services::NetworkTables tables({.tunnel = services::NetworkTerms::Tunnel::Vxlan}, {});
+  services::NetworkTables tables({.tunnel = services::NetworkSettings::Tunnel::Vxlan}, {});
   for (std::uint32_t i = 0; i <= kAgents; ++i)
-    tables.hear({.link = i, .endpoint = {PrivateNetwork::kHostIp + i, kPort}, .agents = {i + 1}},
-                {});
+    tables.on_report(
+        {.link = i, .endpoint = {PrivateNetwork::kHostIp + i, kPort}, .agents = {i + 1}}, {});
   for (std::uint32_t i = 0; i < kAgents; ++i) {
     services::NetworkEntry entry = *entry_of(i, 0);
     entry.published = {{.port = static_cast<std::uint16_t>(8'000 + i), .to = 80}};

@@ -19,7 +19,7 @@ constexpr Site kTableJitter{"routers.jitter"};
 
 void apply_update(const std::shared_ptr<const services::NetworkUpdate>& update,
                   SimRouters::Table& table) {
-  if (update->whole) table.clear();
+  if (update->is_full_table) table.clear();
   for (const std::string& key : update->removed) table.erase(key.substr(key.find('/') + 1));
   for (const services::NetworkEntry& entry : update->entries)
     table[entry.service] = {update, &entry};
@@ -54,7 +54,7 @@ void SimRouters::follow_leader(Time now) {
   for (Session& session : sessions_) session = {};
   for (Router& router : routers_) router.connected_since = router.behind_since = kTimeMax;
   if (!leads) return;
-  tables_.emplace(services::NetworkTerms(), now);
+  tables_.emplace(services::NetworkSettings(), now);
   std::set<std::uint64_t> numbers;
   while (numbers.size() < routers_.size()) numbers.insert(numbers.size() + 1);
   tables_->expect(std::move(numbers));
@@ -106,8 +106,8 @@ void SimRouters::tell_scheduler(Time now) {
 
 void SimRouters::report(std::uint32_t agent, std::uint64_t applied) {
   const services::Ip number = agent + 1;
-  tables_->hear({.link = agent, .endpoint = {.ip = number}, .agents = {number}},
-                {.applied = applied});
+  tables_->on_report({.link = agent, .endpoint = {.ip = number}, .agents = {number}},
+                     {.applied = applied});
 }
 
 void SimRouters::follow_session(std::uint32_t agent, Time now) {
@@ -118,7 +118,7 @@ void SimRouters::follow_session(std::uint32_t agent, Time now) {
     process = nullptr;
   Session& session = sessions_[agent];
   if (session.agent == process) return;
-  tables_->lose(agent, now);
+  tables_->on_disconnected(agent, now);
   session = {.agent = process};
   routers_[agent].connected_since = process == nullptr ? kTimeMax : now;
   routers_[agent].behind_since = kTimeMax;
@@ -175,7 +175,7 @@ services::PeerLiveness::Agents SimRouters::unreachable_from(std::uint32_t agent)
 
 void SimRouters::probe(Time now) {
   if (now < next_probe_) return;
-  next_probe_ = now + services::PeerLiveness::kRound;
+  next_probe_ = now + services::PeerLiveness::kProbeInterval;
   follow_computers();
   for (std::uint32_t agent = 0; agent < routers_.size(); ++agent) {
     Router& router = routers_[agent];
@@ -200,7 +200,7 @@ void SimRouters::due(std::uint64_t, std::uint32_t, Time now) {
       std::shared_ptr<const services::NetworkUpdate> sent;
       for (std::size_t i = 0; i < delivery.links.size(); ++i) {
         const std::uint32_t agent = delivery.links[i];
-        if (!sent || delivery.update.whole)
+        if (!sent || delivery.update.is_full_table)
           sent = std::make_shared<const services::NetworkUpdate>(delivery.update_for(i));
         sessions_[agent].updates.emplace_back(arrival(agent, now), sent);
         routers_[agent].behind_since = std::min(routers_[agent].behind_since, now);

@@ -107,7 +107,7 @@ void SimTransfers::serve(NodeId agent, const services::DataOrder& order, Time no
   if (answer.found) {
     Volume& volume = volume_at(agent, order.mark);
     const services::VolumeGuard before = volume.guard;
-    volume.guard.obey(order);
+    volume.guard.apply_order(order);
     if (volume.filler != agent || volume.guard != before || order.kind == Release)
       volume.work = CopyWork::None;
     if (order.kind == Fetch && volume.guard.may_be_filled(order.seal) &&
@@ -159,7 +159,7 @@ void SimTransfers::finish(NodeId agent, const services::DataOrder& order, std::u
 
 bool SimTransfers::refuses(NodeId agent, const TaskInfo& task) {
   const std::string mark = mark_of_task(task);
-  return !mark.empty() && !volume_at(agent, mark).guard.obstacle().empty();
+  return !mark.empty() && !volume_at(agent, mark).guard.wait_reason().empty();
 }
 
 void SimTransfers::launched(const Run& run, Time now) {

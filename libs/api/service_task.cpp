@@ -241,7 +241,7 @@ class ServiceTaskWriter {
       user.set_key("user");
       user.set_value("0:0");
     }
-    if (task_.health.of_image == services::Health::OfImage::Disabled) {
+    if (task_.health.image_check == services::Health::ImageCheck::Disabled) {
       mesos::v1::Parameter& check = *docker.add_parameters();
       check.set_key("no-healthcheck");
       check.set_value("true");
@@ -351,7 +351,7 @@ services::ChangeFacts::RunningTask running_task(const TaskInfo& task) {
   }
   for (const mesos::v1::Label& label : info.labels().labels()) {
     if (label.key() == kPrivateAddressLabel)
-      running.private_address = services::ip_in(label.value());
+      running.private_address = services::parse_ip(label.value());
   }
   const auto note_volume = [&](const Resource& one) {
     if (one.persistent_volume()) running.volume_mark = services::volume_mark(one);

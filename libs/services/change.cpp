@@ -100,7 +100,7 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
   for (Service& other : state.services) {
     if (other.removed || named.contains(other.name)) continue;
     other.job.follows = followers.contains(other.name);
-    if (other.job.unrun && !recurs(other)) other.aim_at(other.target);
+    if (other.job.awaits_first_run && !recurs(other)) other.aim_at(other.target);
     if (!stack.project.empty() && !other.project.empty() &&
         !plan->match.members.contains(other.name))
       continue;
@@ -119,7 +119,7 @@ Result<std::string> restart(State& state, Service& service,
                   "' and has not ended; wait for it to end");
   }
   if (const Service* const first = state.awaited_by(service);
-      first != nullptr && first->job.unrun && first->stage == Service::Stage::Done) {
+      first != nullptr && first->job.awaits_first_run && first->stage == Service::Stage::Done) {
     return refuse("'" + service.name + "' depends on '" + first->name +
                   "', which has not run yet; use `meseta restart " + first->name + "`");
   }
@@ -281,7 +281,7 @@ Result<std::string> make_change(const Change& change, const ChangeFacts& facts, 
   auto lines = change.kind == Change::Kind::Up ? bring_up(next, change.stack, facts)
                                                : change_each(change, facts, next);
   if (!lines) return lines;
-  TRY(check_whole(state, next));
+  TRY(check_consistency(state, next));
   next.edited = true;
   next.effects = effects_of(change, state, next);
   state = std::move(next);

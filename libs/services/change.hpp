@@ -63,7 +63,7 @@ struct Change {
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
       visit_all(v, self.name, self.instances, self.simulated);
-      visit_later(v, self.version, self.index);
+      visit_for_namespaces(v, self.version, self.index);
       visit_for_copies(v, self.to, self.key, self.live, self.old);
       visit_for_identity(v, self.archive);
     }

@@ -31,7 +31,7 @@ Result<void> check_uses(const State& before, const State& state, const Service& 
 // Refuses two kinds of scaling while a canary runs. Scaling to 0 is refused because the update
 // would then count as complete. A service with data cannot scale at all, because the canary would
 // move to another volume and leave what it has written to the old version.
-Result<void> check_canary_stays(const Service* before, const Service& service) {
+Result<void> check_canary_scaling(const Service* before, const Service& service) {
   if (before == nullptr || before->canaries() == 0 || service.terms.update.canary == 0 ||
       before->target.number != service.target.number)
     return {};
@@ -55,13 +55,13 @@ Result<void> check_not_held(const Change& change, const State& state) {
   return refuse(std::string("the namespace cannot be changed: ") + kHeldText);
 }
 
-Result<void> check_whole(const State& before, const State& state) {
+Result<void> check_consistency(const State& before, const State& state) {
   std::uint64_t instances = 0;
   std::uint64_t of_jobs = 0;
   for (const Service& service : state.services) {
     if (service.removed) continue;
     TRY(check_uses(before, state, service));
-    TRY(check_canary_stays(before.find(service.name), service));
+    TRY(check_canary_scaling(before.find(service.name), service));
     const Service* const old = before.find(service.name);
     if (old == nullptr || old->terms != service.terms ||
         old->target.number != service.target.number)

@@ -13,6 +13,6 @@ namespace meseta::services {
 [[nodiscard]] Result<void> check_not_held(const Change& change, const State& state);
 // Returns an error if the services in `state` conflict with each other or exceed a limit. `before`
 // is the state before the change.
-[[nodiscard]] Result<void> check_whole(const State& before, const State& state);
+[[nodiscard]] Result<void> check_consistency(const State& before, const State& state);
 
 }  // namespace meseta::services

@@ -55,7 +55,7 @@ struct ChangeFacts {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.file, self.images);
-    visit_later(v, self.author, self.at);
+    visit_for_namespaces(v, self.author, self.at);
   }
 };
 

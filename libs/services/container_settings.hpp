@@ -89,7 +89,7 @@ struct ContainerSettings {
   std::vector<Volume> data_folders;
   // The service whose volume holds `data_folders`. Empty if the folders are in this service's own
   // volume.
-  std::string data_of;
+  std::string data_owner;
   // The mounted folders that lie in a different volume than `data_folders`. No key of a file sets
   // this field. It is filled when a Compose service mounts data that were deployed in separate
   // volumes.
@@ -125,7 +125,7 @@ struct ContainerSettings {
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.mounts, self.entrypoint, self.folder, self.user, self.megabytes_max,
               self.shared_megabytes, self.tmpfs, self.rlimits, self.read_only, self.capabilities,
-              self.devices, self.data_folders, self.data_of);
+              self.devices, self.data_folders, self.data_owner);
     visit_for_identity(v, self.other_data);
     visit_for_compose(v, self.dropped_capabilities, self.no_new_privileges, self.processes_max,
                       self.millicpus_max, self.hostname, self.extra_hosts, self.dns,

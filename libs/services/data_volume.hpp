@@ -47,15 +47,15 @@ struct DataVolume {
   std::vector<Port> ports;
   // True if the agent is known to have created the volume. An offer does not prove this, because
   // the master offers a volume before the agent has created it.
-  bool proven = false;
+  bool confirmed = false;
   bool erased = false;  // True if the agent has removed the volume's files.
   // The reason why the agent could not remove the files, or empty. After such a failure, the volume
   // stays in the phase Deleting until a user runs `meseta data forget`.
-  std::string leftover;
+  std::string erase_failure;
 
   // The time at which the pending operation on this volume was sent, or kTimeMax. This field is not
   // stored.
-  Time asked = kTimeMax;
+  Time requested_at = kTimeMax;
   // The reason why the latest operation on this volume has failed, or empty. This field is not
   // stored.
   std::string refusal;
@@ -72,7 +72,7 @@ struct DataVolume {
   bool closed = false;
   // The time since which the instance has been waiting for this volume to grow, or kTimeMax. This
   // field is not stored.
-  Time small_since = kTimeMax;
+  Time undersized_since = kTimeMax;
   // The reason why the volume could not grow to the requested size, or empty. This field is not
   // stored.
   std::string growth_failure = {};
@@ -80,8 +80,8 @@ struct DataVolume {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.index, self.id, self.mark, self.phase, self.role, self.megabytes, self.agent,
-              self.hostname, self.address, self.place, self.ports, self.proven, self.erased,
-              self.leftover);
+              self.hostname, self.address, self.place, self.ports, self.confirmed, self.erased,
+              self.erase_failure);
     visit_for_copies(v, self.closed);
   }
 };

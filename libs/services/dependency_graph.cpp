@@ -44,7 +44,7 @@ std::string link_text(const State& state, const Service& from, const std::string
   };
   if (has(from.terms.depends_on)) return from.name + " depends on " + to;
   if (has(from.target.task.uses)) return from.name + " uses " + to;
-  if (has(state.used_by(from.target.task))) {
+  if (has(state.services_used_by(from.target.task))) {
     return from.name + " names " + to + " in a template without a signal";
   }
   return from.name + " uses " + to + " until its update is complete";
@@ -63,8 +63,8 @@ Result<void> check_no_cycle(const State& state) {
       }
     };
     link_all(service.terms.depends_on);
-    link_all(state.used_by(service.target.task));
-    if (service.stable) link_all(state.used_by(service.stable->task));
+    link_all(state.services_used_by(service.target.task));
+    if (service.stable) link_all(state.services_used_by(service.stable->task));
   }
   const std::vector<std::size_t> cycle = graph.walk().cycle;
   if (cycle.empty()) return {};

@@ -20,7 +20,7 @@
 namespace meseta::services {
 
 // Returns an error if the dependencies form a cycle. The dependencies are `depends_on`, and the
-// services that State::used_by() returns for the target and stable versions.
+// services that State::services_used_by() returns for the target and stable versions.
 [[nodiscard]] Result<void> check_no_cycle(const State& state);
 
 // Returns the names of the jobs that will follow a scheduled job once `stack` has been deployed.

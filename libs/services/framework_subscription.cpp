@@ -35,7 +35,7 @@ std::vector<Text> FrameworkSubscription::needed_roles(const State& state) const 
   return roles;
 }
 
-bool FrameworkSubscription::next(const State& state, Time now) {
+bool FrameworkSubscription::should_subscribe(const State& state, Time now) {
   if (now < retry_at_) return false;
   if (id_.empty() && (info_ || state.services.empty())) return false;
   std::vector<Text> roles = needed_roles(state);

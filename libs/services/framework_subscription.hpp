@@ -27,7 +27,8 @@ namespace meseta::services {
 class FrameworkSubscription {
  public:
   struct Options {
-    // The template for each subscription. next() overwrites its roles and its GPU capability.
+    // The template for each subscription. should_subscribe() overwrites its roles and its GPU
+    // capability.
     FrameworkInfo info;
     // How long to wait before subscribing again, after a refusal that a return to the accepted
     // roles cannot avoid.
@@ -39,9 +40,9 @@ class FrameworkSubscription {
   };
 
   enum class Refused : std::uint8_t {
-    Retry,  // The owner should subscribe again when next() returns true.
-    // Another scheduler has taken over the framework. As with Retry, next() says when to subscribe
-    // again, and doing so takes the framework back.
+    Retry,  // The owner should subscribe again when should_subscribe() returns true.
+    // Another scheduler has taken over the framework. As with Retry, should_subscribe() says when
+    // to subscribe again, and doing so takes the framework back.
     Replaced,
     Removed,  // The framework and its tasks have been removed. The owner must call after_removal().
   };
@@ -60,7 +61,7 @@ class FrameworkSubscription {
 
   // Returns true if the owner must subscribe now, using info() and id(). The new subscription
   // replaces any existing subscription.
-  [[nodiscard]] bool next(const State& state, Time now);
+  [[nodiscard]] bool should_subscribe(const State& state, Time now);
   // Records the framework id that the master has assigned. It may be called after the subscription
   // has ended.
   void note_id(std::string id) { id_ = std::move(id); }
@@ -69,7 +70,7 @@ class FrameworkSubscription {
   // owner must do next.
   [[nodiscard]] Refused note_refusal(const Error& error, Time now);
   // Records that a user has changed the services. The change may have removed the cause of a
-  // refusal, so next() tries again without delay.
+  // refusal, so should_subscribe() tries again without delay.
   void note_change();
   // Records that the owner has ended the subscription. The framework continues to exist.
   void note_stopped() { info_ = nullptr; }

@@ -84,8 +84,8 @@ class Host {
   }
   // Asks the instance's agent to rewrite the templates that have a signal, and to send those
   // signals. Returns true if the work is already done. Otherwise the host may report completion
-  // later through ServicesPolicy::refilled(). Each new request has a higher ticket, and a repeated
-  // request has the same ticket.
+  // later through ServicesPolicy::on_refilled(). Each new request has a higher ticket, and a
+  // repeated request has the same ticket.
   [[nodiscard]] virtual bool refill(const InstanceFacts& /*facts*/, std::uint64_t /*ticket*/) {
     return false;
   }
@@ -101,12 +101,12 @@ class Host {
   [[nodiscard]] virtual AddressPool* address_pool() { return nullptr; }
   // Returns the reason why the agent cannot run instances in the private network, such as `has no
   // private network`. Returns an empty string if the agent can.
-  [[nodiscard]] virtual std::string network_obstacle(AgentId /*agent*/) const { return ""; }
+  [[nodiscard]] virtual std::string network_problem(AgentId /*agent*/) const { return ""; }
   // Returns true if all connected agents have applied exactly this entry to their routing. When
   // that becomes true, the host must call ServicesPolicy::woken().
   [[nodiscard]] virtual bool is_routed(const NetworkEntry& /*entry*/) { return true; }
   // Sends the order to the agent, after the state has been stored. The host passes the agent's
-  // answer to ServicesPolicy::hear(). Both the order and the answer can be lost.
+  // answer to ServicesPolicy::on_answer(). Both the order and the answer can be lost.
   virtual void send(AgentId /*agent*/, const DataOrder& /*order*/) {}
   // Returns the hostname of an agent that can be offered and that has a copy of the volume with
   // this id in this role. Copies in `known` are ignored. Returns an empty string if no such agent
@@ -117,15 +117,15 @@ class Host {
     return "";
   }
   // Returns true if agents can be asked which paths they have. Simulated agents have no files.
-  [[nodiscard]] virtual bool has_paths() const { return false; }
+  [[nodiscard]] virtual bool can_query_paths() const { return false; }
   // Sends the question to the agent. The question can be lost, and agents older than 0.4.0 never
   // answer.
-  virtual void ask(AgentId /*agent*/, const PathQuestion& /*question*/) {}
+  virtual void query_paths(AgentId /*agent*/, const PathQuestion& /*question*/) {}
   // Returns the agents of the cluster that are not connected, but may still reregister.
   [[nodiscard]] virtual std::vector<Ref<AgentInfo>> absent_agents() const { return {}; }
   // Returns what the agents can do, or null if the master does not report that. When the result of
   // this function or of quota_limits() changes, the host must call
-  // ServicesPolicy::review_cluster().
+  // ServicesPolicy::on_cluster_changed().
   [[nodiscard]] virtual const ClusterAbilities* abilities() const { return nullptr; }
   // Returns the limits of the master's quotas, or null if the master does not report them.
   [[nodiscard]] virtual const std::vector<QuotaLimit>* quota_limits() const { return nullptr; }

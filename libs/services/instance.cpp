@@ -23,19 +23,19 @@ void Instance::hear(const StatusUpdate& status, Time now) {
   if (phase == Phase::Stopping || status.state != TaskState::Running) return;
   phase = Phase::Running;
   started = true;
-  const std::optional<bool> said = status.details ? status.details->healthy : std::nullopt;
+  const std::optional<bool> reported = status.details ? status.details->healthy : std::nullopt;
   if (status.details && status.details->check.kind == CheckKind::Tcp)
     port_closed = !status.details->check.healthy();
-  bool passes = said.value_or(healthy);
-  if (said == true) {
+  bool passes = reported.value_or(healthy);
+  if (reported == true) {
     failed_checks = 0;
     check_failure.clear();
-  } else if (said && status.reason == StatusReason::TaskHealthCheckStatusUpdated) {
+  } else if (reported && status.reason == StatusReason::TaskHealthCheckStatusUpdated) {
     if (!status.message.empty()) check_failure = reason_in(status);
     // An agent repeats an update until it is acknowledged, so each update id is counted only once.
     if (std::exchange(latest_check, status.uuid) != status.uuid) ++failed_checks;
     passes = healthy && failed_checks < 2;
-  } else if (said) {
+  } else if (reported) {
     // This update reports a failed check but is not a new check result. If no failure was counted,
     // the number of failures is unknown, so the instance counts as unhealthy.
     passes = healthy && failed_checks == 1;

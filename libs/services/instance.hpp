@@ -39,7 +39,7 @@ enum class StopReason : std::uint8_t {
 
 // A Departure says why and how urgently an instance must stop. The scheduler recomputes it in each
 // step.
-struct Departure {
+struct StopRequest {
   StopReason reason = StopReason::None;
   // True if the agent is being drained by force, so that `at_least` does not keep the instance
   // running.
@@ -94,9 +94,9 @@ struct Instance {
   std::uint32_t index = 0;
   std::vector<Peer> peers;  // The address that the instance was given for each service in `uses`.
   // A hash of the addresses that were written into the instance's templates that have no signal.
-  std::uint64_t filled = 0;
+  std::uint64_t templates_digest = 0;
   // A hash of the addresses that were written into the instance's templates that have a signal.
-  std::uint64_t refilled = 0;
+  std::uint64_t refilled_digest = 0;
   // If the instance is a task group: the tasks of the group that have not ended.
   std::vector<Text> members;
   // If the instance is a task group that is ending without the scheduler's request: the status
@@ -104,15 +104,15 @@ struct Instance {
   std::optional<StatusUpdate> end;
   // True if the instance is lost, and its service has since become complete without it.
   bool replaced = false;
-  Departure departure = {};
+  StopRequest stop_request = {};
   // The time since which the instance has had outdated addresses of other services, or kTimeMax.
   Time stale_since = kTimeMax;
   // The time at which the agent is asked again to refill the instance's templates.
   Time refill_at{INT64_MIN};
   // The ticket of the latest request to refill the instance's templates.
   std::uint64_t refill_ticket = 0;
-  // The value that `refilled` gets when the latest refill request succeeds.
-  std::uint64_t refill_digest = 0;
+  // The value that `refilled_digest` gets when the latest refill request succeeds.
+  std::uint64_t pending_digest = 0;
   bool started = false;  // True if the agent has reported that the instance's program is running.
   std::uint32_t failed_checks = 0;  // The number of consecutive health checks that have failed.
   // The id of the status update that reported the latest failed health check. It keeps a repeated
@@ -161,7 +161,7 @@ struct Instance {
   [[nodiscard]] bool is_running() const { return phase == Phase::Running; }
   [[nodiscard]] bool is_lost() const { return phase == Phase::Lost; }
   // Returns true if the instance's agent is unreachable, even if the instance is being stopped.
-  [[nodiscard]] bool is_away() const { return is_lost() || lost_since != kTimeMax; }
+  [[nodiscard]] bool is_unreachable() const { return is_lost() || lost_since != kTimeMax; }
   // Returns true if the instance's program is known to have started, even if the instance is being
   // stopped.
   [[nodiscard]] bool has_run() const { return live() ? is_running() : healthy || started; }
@@ -171,7 +171,7 @@ struct Instance {
   [[nodiscard]] bool is_to_be_killed() const { return is_stopping() || (interrupted && live()); }
   // Returns true if this instance only stands for a task that reappeared after the scheduler had
   // dropped it from the state. Such a task is killed.
-  [[nodiscard]] bool given_up() const { return version == 0; }
+  [[nodiscard]] bool is_abandoned() const { return version == 0; }
 
   // Returns true if the instance counts toward the service's desired number of instances.
   [[nodiscard]] bool live() const { return is_starting() || is_running(); }
@@ -179,7 +179,7 @@ struct Instance {
   [[nodiscard]] bool listed() const { return is_running() && healthy && !draining; }
   // Returns true if the instance is confirmed to be healthy and stable, so that other instances may
   // be stopped while it serves.
-  [[nodiscard]] bool reliable() const {
+  [[nodiscard]] bool is_reliable() const {
     return is_running() && confirmed && healthy && proven && failed_checks == 0;
   }
 
@@ -200,8 +200,8 @@ struct Instance {
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.task, self.version, self.agent, self.hostname, self.address, self.place,
               self.ports, self.docker, self.checked, self.phase, self.healthy, self.proven);
-    visit_later(v, self.index, self.peers, self.filled, self.refilled, self.members, self.end,
-                self.replaced);
+    visit_for_namespaces(v, self.index, self.peers, self.templates_digest, self.refilled_digest,
+                         self.members, self.end, self.replaced);
     visit_for_network(v, self.private_address);
     visit_for_compose(v, self.may_finish);
   }

@@ -48,14 +48,14 @@ struct JobRecord {
   bool follows = false;
   // True if the job has never run, and is in the stage Done only because its first scheduled time
   // has not come yet.
-  bool unrun = false;
+  bool awaits_first_run = false;
   // Maps the name of each task that disappeared for an unknown reason to the task's index in the
   // run.
   std::map<std::string, std::uint32_t> lost;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
-    visit_all(v, self.runs, self.failures, self.follows, self.unrun);
+    visit_all(v, self.runs, self.failures, self.follows, self.awaits_first_run);
   }
 };
 

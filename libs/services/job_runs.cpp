@@ -26,9 +26,9 @@ bool index_has_ended(std::uint32_t failures) { return failures >= JobRecord::kFa
 // instance is returned.
 std::uint32_t first_version_of_run(const Service& job) {
   if (has_open_run(job)) return job.job.runs.back().version;
-  const bool goes_on = job.job.runs.empty() && !job.terms.schedule.empty() &&
-                       !job.instances.empty() && job.instances.front().live();
-  return goes_on ? job.instances.front().version : job.target.number;
+  const bool has_earlier_instance = job.job.runs.empty() && !job.terms.schedule.empty() &&
+                                    !job.instances.empty() && job.instances.front().live();
+  return has_earlier_instance ? job.instances.front().version : job.target.number;
 }
 
 std::vector<JobRun>::iterator first_run(JobRecord& record) {
@@ -84,7 +84,7 @@ JobRun& open_run(Service& job) {
   const auto first = first_run(record);
   if (record.runs.end() - first > std::ptrdiff_t{kJobRunsMax}) record.runs.erase(first);
   record.failures.assign(job.terms.instances, job.failures);
-  record.unrun = false;
+  record.awaits_first_run = false;
   record.lost.clear();
   return record.runs.back();
 }
@@ -106,13 +106,13 @@ void end_run(Service& job, const JobRun& run) {
 
 bool recurs(const Service& job) { return !job.terms.schedule.empty() || job.job.follows; }
 
-std::uint32_t run_width(const Service& job) {
+std::uint32_t parallelism_of(const Service& job) {
   const std::uint32_t all = has_open_run(job) ? job.job.runs.back().instances : job.terms.instances;
   return job.terms.at_once == 0 ? all : std::min(all, job.terms.at_once);
 }
 
 std::vector<std::uint32_t> launchable_indexes(const Service& job) {
-  const std::uint32_t width = run_width(job);
+  const std::uint32_t width = parallelism_of(job);
   if (job.stage != Service::Stage::Rolling || job.removed || job.instances.size() >= width)
     return {};
   std::vector<std::uint32_t> failures =
@@ -123,8 +123,8 @@ std::vector<std::uint32_t> launchable_indexes(const Service& job) {
     failures[one.index] = JobRecord::kFinished;
   }
   std::vector<std::uint32_t> indexes;
-  const std::size_t room = width - job.instances.size();
-  for (std::uint32_t index = 0; index < failures.size() && indexes.size() < room; ++index) {
+  const std::size_t free_slots = width - job.instances.size();
+  for (std::uint32_t index = 0; index < failures.size() && indexes.size() < free_slots; ++index) {
     if (!index_has_ended(failures[index])) indexes.push_back(index);
   }
   return indexes;

@@ -28,7 +28,7 @@ inline constexpr std::size_t kJobRunsMax = 20;
 [[nodiscard]] std::vector<std::uint32_t> launchable_indexes(const Service& job);
 [[nodiscard]] std::uint32_t launchable_runs(const Service& job);
 // Returns the maximum number of the job's instances that may run at the same time.
-[[nodiscard]] std::uint32_t run_width(const Service& job);
+[[nodiscard]] std::uint32_t parallelism_of(const Service& job);
 // Returns the next scheduled time of the job, or kTimeMax if the job has no schedule.
 [[nodiscard]] Time next_run(const Service& job);
 // Returns a text such as `40 of 200 finished, 1 failed` while a run with several instances is in

@@ -31,17 +31,18 @@ bool starts_on(const Service& service, AgentId agent) {
 
 // Describes an offer that lacks `resource`. Ports up to kSystemPortMax go only to a service that
 // names them, so if only such ports are offered, the remedy says how to name one.
-Misfit lack_of(const std::string& resource, const TaskSpec& task, const Resources& offered) {
-  Misfit misfit{Misfit::Kind::Resources, "lacks " + resource};
+UnfitReason describe_shortage(const std::string& resource, const TaskSpec& task,
+                              const Resources& offered) {
+  UnfitReason reason{UnfitReason::Kind::Resources, "lacks " + resource};
   const Ranges ports = offered.ports();
-  if (ports.empty() || ports.list().back().end > kSystemPortMax) return misfit;
+  if (ports.empty() || ports.list().back().end > kSystemPortMax) return reason;
   for (const Port& port : task.ports) {
     if (port.host != 0 || !ports.contains(port.inner)) continue;
     const std::string number = std::to_string(port.inner);
-    misfit.remedy = "to take the agent's port " + number + ", write \"" + number + ":" + number +
+    reason.remedy = "to take the agent's port " + number + ", write \"" + number + ":" + number +
                     "\" in `ports`";
   }
-  return misfit;
+  return reason;
 }
 
 // Returns the amounts that an instance takes from this offer. `agents` has the total resources of
@@ -57,7 +58,7 @@ Quantities amounts_in(const Offer& offer, const TaskSpec& task, const Agents& ag
 
 struct OfferPool::Candidate {
   std::size_t offer;
-  bool leaves;  // True if maintenance is planned for the agent.
+  bool has_maintenance;  // True if maintenance is planned for the agent.
   std::string place;
   std::uint32_t in_place;
   std::uint32_t on_host;
@@ -77,7 +78,7 @@ struct OfferPool::Candidate {
   [[nodiscard]] OfferRanking::Rank rank(const InstanceCounts& counts, std::size_t number) const {
     return {.failures = failures,
             .failing = failing,
-            .leaves = leaves,
+            .has_maintenance = has_maintenance,
             .not_kept = !kept,
             .in_place = counts.places.staying.in(in_place),
             .untried = untried,
@@ -97,8 +98,8 @@ struct OfferPool::Candidate {
 };
 
 void OfferPool::add(std::span<const Offer> offers, Time now) {
-  const auto is_kept = [](const Held& held) { return !held.keeper.empty(); };
-  if (std::all_of(held_.begin(), held_.end(), is_kept)) gathered_ = now + kGathering;
+  const auto is_kept = [](const Held& held) { return !held.kept_for.empty(); };
+  if (std::all_of(held_.begin(), held_.end(), is_kept)) gathering_ends_ = now + kGathering;
   for (Offer offer : offers) {
     // Only simulated offers name individual GPU cards. The names are removed so that the master
     // chooses the cards, because it knows which cards have failed.
@@ -117,10 +118,10 @@ void OfferPool::add(std::span<const Offer> offers, Time now) {
 void OfferPool::add_kept(const Offer& offer, Time now) {
   const std::string_view keeper = offer.shape.view().substr(kKeptRoomMark.size());
   auto held = std::find_if(held_.begin(), held_.end(), [&](const Held& one) {
-    return one.keeper == keeper && one.offer.agent == offer.agent && one.offer.role == offer.role;
+    return one.kept_for == keeper && one.offer.agent == offer.agent && one.offer.role == offer.role;
   });
   if (held == held_.end()) {
-    held = held_.insert(held, {.offer = offer, .keeper = std::string(keeper)});
+    held = held_.insert(held, {.offer = offer, .kept_for = std::string(keeper)});
     held->offer.shape = {};
   } else {
     held->offer.resources += offer.resources;
@@ -134,7 +135,7 @@ void OfferPool::remove(std::span<const OfferId> offers) {
     return std::find(offers.begin(), offers.end(), offer.id) != offers.end();
   };
   std::erase_if(held_, [&](Held& held) {
-    if (held.keeper.empty()) return is_named(held.offer);
+    if (held.kept_for.empty()) return is_named(held.offer);
     std::erase_if(held.kept, [&](const Offer& part) {
       if (is_named(part)) held.offer.resources -= part.resources;
       return is_named(part);
@@ -143,27 +144,28 @@ void OfferPool::remove(std::span<const OfferId> offers) {
   });
 }
 
-void OfferPool::keep(const Service& service, const std::function<bool(AgentId)>& wanted) {
+void OfferPool::hold_kept_offers(const Service& service,
+                                 const std::function<bool(AgentId)>& wanted) {
   for (Held& held : held_) {
-    if (held.keeper == service.name) held.wanted = wanted(held.offer.agent);
+    if (held.kept_for == service.name) held.wanted = wanted(held.offer.agent);
   }
 }
 
-std::set<std::string> OfferPool::keepers() const {
+std::set<std::string> OfferPool::services_with_kept() const {
   std::set<std::string> names;
   for (const Held& held : held_) {
-    if (!held.keeper.empty()) names.insert(held.keeper);
+    if (!held.kept_for.empty()) names.insert(held.kept_for);
   }
   return names;
 }
 
-std::size_t OfferPool::widen(std::size_t kept, const TaskSpec& task, std::uint64_t turn) {
+std::size_t OfferPool::merge_kept(std::size_t kept, const TaskSpec& task, std::uint64_t turn) {
   Held& from = held_[kept];
   const Quantities amounts = amounts_in(from.offer, task, agents_);
   if (share_of(from.offer.resources, amounts, task.ports, turn)) return kept;
   for (std::size_t i = 0; i < held_.size(); ++i) {
     Held& to = held_[i];
-    if (!to.keeper.empty() || !to.offer.shape.empty() || to.offer.agent != from.offer.agent ||
+    if (!to.kept_for.empty() || !to.offer.shape.empty() || to.offer.agent != from.offer.agent ||
         to.offer.role != from.offer.role || !from.operations.empty() || !from.tasks.empty() ||
         !share_of(to.offer.resources + from.offer.resources, amounts, task.ports, turn))
       continue;
@@ -177,10 +179,11 @@ std::size_t OfferPool::widen(std::size_t kept, const TaskSpec& task, std::uint64
   return kept;
 }
 
-Resources OfferPool::take_some(std::size_t offer, const Service& service,
-                               const Quantities& amounts) {
+Resources OfferPool::take_up_to(std::size_t offer, const Service& service,
+                                const Quantities& amounts) {
   Held& held = held_[offer];
-  if (!held.offer.shape.empty() || (!held.keeper.empty() && held.keeper != service.name)) return {};
+  if (!held.offer.shape.empty() || (!held.kept_for.empty() && held.kept_for != service.name))
+    return {};
   const Quantities some = amounts.min(held.offer.resources.scalars());
   if (some.get(KnownName::Mem) < amounts.get(KnownName::Mem)) return {};
   Resources taken = share_of(held.offer.resources, some, {}, 0).value_or(Share()).resources;
@@ -188,28 +191,28 @@ Resources OfferPool::take_some(std::size_t offer, const Service& service,
   return taken;
 }
 
-std::optional<std::size_t> OfferPool::joined_with(std::size_t offer, const Resources& more) {
+std::optional<std::size_t> OfferPool::merge_to_include(std::size_t offer, const Resources& more) {
   Held& from = held_[offer];
-  if (!from.keeper.empty() && from.kept.empty()) return std::nullopt;
+  if (!from.kept_for.empty() && from.kept.empty()) return std::nullopt;
   if (from.offer.resources.contains(more)) return offer;
   for (std::size_t i = 0; i < held_.size(); ++i) {
     Held& to = held_[i];
-    if (!to.keeper.empty() || !to.offer.shape.empty() || to.offer.agent != from.offer.agent ||
+    if (!to.kept_for.empty() || !to.offer.shape.empty() || to.offer.agent != from.offer.agent ||
         to.offer.role != from.offer.role || !from.operations.empty() || !from.tasks.empty() ||
         !to.offer.resources.contains(more))
       continue;
-    if (from.keeper.empty()) to.kept.push_back(from.offer);
+    if (from.kept_for.empty()) to.kept.push_back(from.offer);
     to.offer.resources += std::exchange(from.offer.resources, {});
     for (Offer& part : std::exchange(from.kept, {})) to.kept.push_back(std::move(part));
     // The offer has moved into `to`. An entry with a keeper and no `kept` offers is neither
     // accepted nor declined by answer().
-    if (from.keeper.empty()) from.keeper = "-";
+    if (from.kept_for.empty()) from.kept_for = "-";
     return i;
   }
   return std::nullopt;
 }
 
-void OfferPool::tell(std::span<const KnownAgent> agents) {
+void OfferPool::set_agents(std::span<const KnownAgent> agents) {
   agents_.clear();
   for (const KnownAgent& agent : agents) agents_[agent.id] = agent.info;
 }
@@ -221,7 +224,7 @@ bool OfferPool::has_copies() const {
                      [](const Held& held) { return !held.offer.shape.empty(); });
 }
 
-std::size_t OfferPool::avoided_by(const Service& service) const {
+std::size_t OfferPool::avoided_agent_count(const Service& service) const {
   return failing_.size() + service.suspects.agents.size();
 }
 
@@ -233,8 +236,8 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const AgentFitnes
                        const Offer& offer) {
   for (const Constraint& constraint : task.constraints) {
     if (filter_.holds(constraint, *offer.info)) continue;
-    note_misfit(service, offer.info->hostname.str(),
-                {.why = "does not meet '" + to_string(constraint) + "'"});
+    note_unfit_reason(service, offer.info->hostname.str(),
+                      {.why = "does not meet '" + to_string(constraint) + "'"});
     return false;
   }
   if (fitness.is_awaited(offer.agent)) return false;
@@ -243,13 +246,13 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const AgentFitnes
   if (task.container.all_gpus && !agents_.contains(offer.agent) && offer.info->resources.empty())
     return false;
   if (fitness.is_unable(offer.agent)) {
-    note_misfit(service, offer.info->hostname.str(), fitness.misfit_of(offer.agent));
+    note_unfit_reason(service, offer.info->hostname.str(), fitness.unfit_reason(offer.agent));
     return false;
   }
   if (task.private_network && host_ != nullptr) {
-    if (std::string obstacle = host_->network_obstacle(offer.agent); !obstacle.empty()) {
-      note_misfit(service, offer.info->hostname.str(),
-                  {Misfit::Kind::Ability, std::move(obstacle)});
+    if (std::string problem = host_->network_problem(offer.agent); !problem.empty()) {
+      note_unfit_reason(service, offer.info->hostname.str(),
+                        {UnfitReason::Kind::Ability, std::move(problem)});
       return false;
     }
   }
@@ -258,10 +261,10 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const AgentFitnes
     if (first.ready.contains(offer.agent) ||
         !std::all_of(first.constraints.begin(), first.constraints.end(), holds))
       continue;
-    note_misfit(service, offer.info->hostname.str(),
-                {.why = !first.reason.empty() ? first.reason
-                        : first.is_volume     ? "lacks the volume of " + first.service
-                                              : "has no healthy " + first.service + " yet"});
+    note_unfit_reason(service, offer.info->hostname.str(),
+                      {.why = !first.reason.empty() ? first.reason
+                              : first.is_volume     ? "lacks the volume of " + first.service
+                                                    : "has no healthy " + first.service + " yet"});
     return false;
   }
   return true;
@@ -271,7 +274,7 @@ bool OfferPool::violates_rules(Service& service, const Offer& offer) const {
   if (rules_ == nullptr) return false;
   const std::string rule = rules_->violation(service, *offer.info);
   if (!rule.empty())
-    note_misfit(service, offer.info->hostname.str(), {.why = "is ruled out: " + rule});
+    note_unfit_reason(service, offer.info->hostname.str(), {.why = "is ruled out: " + rule});
   return !rule.empty();
 }
 
@@ -281,12 +284,12 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
   std::vector<Candidate> found;
   for (std::size_t i = 0; i < held_.size(); ++i) {
     const Offer& offer = held_[i].offer;
-    if (offer.role.view() != task.role || (confinement_ && !confinement_(offer))) continue;
+    if (offer.role.view() != task.role || (offer_filter_ && !offer_filter_(offer))) continue;
     if (!offer.shape.empty() && offer.shape.view() != service.name) continue;
-    const std::string& keeper = held_[i].keeper;
+    const std::string& keeper = held_[i].kept_for;
     if (!keeper.empty() && (keeper != service.name || held_[i].kept.empty())) continue;
     if (!preemption_ && !offer.shape.empty() &&
-        (!offer.unavailability.empty() || fitness.has_better(offer.agent))) {
+        (!offer.unavailability.empty() || fitness.has_better_agent(offer.agent))) {
       // Ask for the offers of all agents, because only they show whether a better agent exists.
       service.compares_from = {};
       return {};
@@ -296,7 +299,7 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     if (!admits(service, task, fitness, offer)) continue;
     const auto place = task.spread.empty() ? std::string() : property_of(agent, task.spread);
     if (!place) {
-      note_misfit(service, host, {.why = "has no " + task.spread + " to spread by"});
+      note_unfit_reason(service, host, {.why = "has no " + task.spread + " to spread by"});
       continue;
     }
     Candidate one{i, !offer.unavailability.empty(), *place, counts.places.number(*place),
@@ -307,7 +310,7 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     }
     one.failing = failing_.contains(offer.agent);
     one.kept = !keeper.empty();
-    one.unmet = fitness.unmet(offer.agent);
+    one.unmet = fitness.unmet_needs(offer.agent);
     one.untried = !service.suspects.failures.empty() && counts.hosts.all.in(one.on_host) == 0;
     if (!one.limited || !starts_on(service, offer.agent)) found.push_back(std::move(one));
   }
@@ -358,22 +361,24 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     // A new volume always waits for more offers, because a volume from an earlier state may be in
     // an offer that has not arrived yet.
     const bool compares =
-        !disk.empty() || avoids || (!best->kept && fitness.has_better(offer.agent)) ||
+        !disk.empty() || avoids || (!best->kept && fitness.has_better_agent(offer.agent)) ||
         (!task.spread.empty() && !best->kept && counts.places.staying.in(best->in_place) > 0);
     if (place_is_full) {
-      note_misfit(service, best->place,
-                  {Misfit::Kind::FullPlace, "already has as many instances as spread allows"});
+      note_unfit_reason(
+          service, best->place,
+          {UnfitReason::Kind::FullPlace, "already has as many instances as spread allows"});
     } else if (!disk.empty() && now < retry_time(service, offer.agent)) {
-      note_misfit(service, offer.info->hostname.str(), {.why = "had a recent failure"});
+      note_unfit_reason(service, offer.info->hostname.str(), {.why = "had a recent failure"});
     } else if (violates_rules(service, offer)) {
       if (!preemption_) service.compares_from = {};
     } else if (!share || no_better) {
-      note_misfit(service, offer.info->hostname.str(),
-                  share ? Misfit{Misfit::Kind::Maintenance, "is scheduled for maintenance"}
-                        : lack_of(share.error().message, task, offer.resources));
-    } else if (compares && now < gathered_ && (!preemption_ || offer.shape.empty())) {
-      gathering_.insert(offer.role);
-      service.misfits.clear();
+      note_unfit_reason(
+          service, offer.info->hostname.str(),
+          share ? UnfitReason{UnfitReason::Kind::Maintenance, "is scheduled for maintenance"}
+                : describe_shortage(share.error().message, task, offer.resources));
+    } else if (compares && now < gathering_ends_ && (!preemption_ || offer.shape.empty())) {
+      gathering_roles_.insert(offer.role);
+      service.unfit_reasons.clear();
       break;
     } else {
       offer.resources -= share->resources + disk;
@@ -393,7 +398,7 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     if (best->kept) held_[best->offer].outgrown = true;
     left.drop_best();
   }
-  placed.size() == count ? clear_misfits(service) : sum_up_misfits(service);
+  placed.size() == count ? clear_unfit_reasons(service) : summarize_unfit_reasons(service);
   return placed;
 }
 
@@ -403,29 +408,29 @@ std::optional<OfferPool::Placed> OfferPool::place_on(std::size_t offer, Service&
                                                      std::uint64_t turn) {
   const Held& held = held_[offer];
   const Text& shape = held.offer.shape;
-  if (!shape.empty() && !shape.view().starts_with(service.name + kSeatMark)) return {};
-  if (!held.keeper.empty() && (held.keeper != service.name || held.kept.empty())) return {};
+  if (!shape.empty() && !shape.view().starts_with(service.name + kSlotSeparator)) return {};
+  if (!held.kept_for.empty() && (held.kept_for != service.name || held.kept.empty())) return {};
   if (held.offer.role.view() != task.role ||
       !admits(service, task, fitness_for(service, task), held.offer) ||
       violates_rules(service, held.offer))
     return {};
-  if (!held.keeper.empty()) offer = widen(offer, task, turn);
+  if (!held.kept_for.empty()) offer = merge_kept(offer, task, turn);
   Offer& from = held_[offer].offer;
   const Quantities amounts = amounts_in(from, task, agents_);
-  auto share = share_of(from.resources, amounts, same_ports(task.ports, ports), turn);
+  auto share = share_of(from.resources, amounts, reuse_host_ports(task.ports, ports), turn);
   if (!share) share = share_of(from.resources, amounts, task.ports, turn);
   if (!share) {
-    note_misfit(service, from.info->hostname.str(),
-                lack_of(share.error().message, task, from.resources));
+    note_unfit_reason(service, from.info->hostname.str(),
+                      describe_shortage(share.error().message, task, from.resources));
     return {};
   }
-  service.misfits.erase(from.info->hostname.str());
+  service.unfit_reasons.erase(from.info->hostname.str());
   from.resources -= share->resources;
   if (rules_ != nullptr) rules_->add(service, *from.info);
   return Placed{.offer = offer, .share = *std::move(share)};
 }
 
-void OfferPool::operate(std::size_t offer, Operation operation, const Resources& used) {
+void OfferPool::add_operation(std::size_t offer, Operation operation, const Resources& used) {
   Held& held = held_[offer];
   held.offer.resources -= used;
   if (const auto* const plain = std::get_if<Operation::Launch>(&operation.content)) {
@@ -445,13 +450,13 @@ Time OfferPool::answer(Calls& calls) {
 }
 
 Time OfferPool::answer(Calls& calls, Time now) {
-  const std::set<Text> gathering = std::exchange(gathering_, {});
-  Time next = gathering.empty() ? kTimeMax : gathered_;
+  const std::set<Text> gathering = std::exchange(gathering_roles_, {});
+  Time next = gathering.empty() ? kTimeMax : gathering_ends_;
   std::vector<Held> left;
   Decline decline;
   std::vector<OfferId> ids;
   for (Held& held : held_) {
-    const bool is_kept = !held.keeper.empty();
+    const bool is_kept = !held.kept_for.empty();
     ids.clear();
     for (const Offer& part : held.kept) ids.push_back(part.id);
     if (!is_kept) ids.push_back(held.offer.id);

@@ -18,7 +18,7 @@
 // "Kept room" is the resources that an ended instance has released and that the master offers to
 // the same service first (see engine/event/declared_services.hpp). Such an offer is also used only
 // for its own service, and is preferred to other offers. The pool holds it for kKeptMin, and after
-// that for as long as keep() is called before each answer().
+// that for as long as hold_kept_offers() is called before each answer().
 #pragma once
 
 #include <cstdint>
@@ -77,42 +77,43 @@ class OfferPool {
   void add(std::span<const Offer> offers, Time now);
   void remove(std::span<const OfferId> offers);
   void clear();
-  void obey(AgentRules& rules) { rules_ = &rules; }
+  void set_rules(AgentRules& rules) { rules_ = &rules; }
   // Sets the host that the pool asks what each agent can do.
-  void ask(const Host& host) { host_ = &host; }
+  void set_host(const Host& host) { host_ = &host; }
   // Gives the pool the total resources of all agents. The choice of an agent for a volume depends
   // on these totals, and the offers of a real master do not include them.
-  void tell(std::span<const KnownAgent> agents);
+  void set_agents(std::span<const KnownAgent> agents);
   // Sets whether the master preempts. If it does, the pool does not decline an offer that was made
   // for a demand just because the agent has planned maintenance, since tasks may have been killed
   // for that offer.
   void set_preemption(bool enabled) { preemption_ = enabled; }
   // Sets the agents on which a launch of any service has failed. The pool prefers other agents.
-  void avoid(std::set<AgentId> agents) { failing_ = std::move(agents); }
+  void set_failing_agents(std::set<AgentId> agents) { failing_ = std::move(agents); }
   // Sets the prerequisites that an agent must fulfill in the following calls of place() and
   // place_on().
-  void require(std::vector<Prerequisite> prerequisites) {
+  void set_prerequisites(std::vector<Prerequisite> prerequisites) {
     prerequisites_ = std::move(prerequisites);
   }
   // Keeps holding the offers of resources that ended instances of this service have released, on
   // the agents for which `wanted` returns true. The call applies only to the next answer().
-  void keep(const Service& service, const std::function<bool(AgentId)>& wanted);
+  void hold_kept_offers(const Service& service, const std::function<bool(AgentId)>& wanted);
   // Returns the services for which the pool holds resources that their ended instances have
   // released.
-  [[nodiscard]] std::set<std::string> keepers() const;
+  [[nodiscard]] std::set<std::string> services_with_kept() const;
   // Returns an upper bound on the number of agents that the service avoids because of failures.
-  [[nodiscard]] std::size_t avoided_by(const Service& service) const;
+  [[nodiscard]] std::size_t avoided_agent_count(const Service& service) const;
   // Returns true if the pool holds an offer that the master made for a demand.
   [[nodiscard]] bool has_copies() const;
 
   // Chooses offers for up to `count` instances, and sets Service::obstacle if not all instances
   // fit. The caller must then call launch() for each result. For a task with data, the function
-  // chooses offers for new volumes, and the caller must call operate() instead. `turn` selects the
-  // ports of the first instance, see share_of().
+  // chooses offers for new volumes, and the caller must call add_operation() instead. `turn`
+  // selects the ports of the first instance, see share_of().
   [[nodiscard]] std::vector<Placed> place(Service& service, const TaskSpec& task,
                                           std::uint32_t count, std::uint64_t turn, Time now);
   // Places one instance on the given offer, or returns nothing if the instance cannot run there.
-  // The instance takes `ports` if they are free. The caller must then call launch() or operate().
+  // The instance takes `ports` if they are free. The caller must then call launch() or
+  // add_operation().
   [[nodiscard]] std::optional<Placed> place_on(std::size_t offer, Service& service,
                                                const TaskSpec& task, const std::vector<Port>& ports,
                                                std::uint64_t turn);
@@ -123,7 +124,7 @@ class OfferPool {
   [[nodiscard]] const Offer& at(std::size_t offer) const { return held_[offer].offer; }
   // Adds an operation to the answer for this offer, and removes `used` from the offer's remaining
   // resources.
-  void operate(std::size_t offer, Operation operation, const Resources& used = {});
+  void add_operation(std::size_t offer, Operation operation, const Resources& used = {});
   [[nodiscard]] const Offer& offer(const Placed& placed) const { return held_[placed.offer].offer; }
   void launch(const Placed& placed, Ref<TaskInfo> task);
 
@@ -132,19 +133,22 @@ class OfferPool {
   // that wait ends. Otherwise it returns kTimeMax.
   [[nodiscard]] Time answer(Calls& calls);
   // Works like answer(calls), but also keeps holding the offers of resources that ended instances
-  // have released, while they are new or keep() has asked for them.
+  // have released, while they are new or hold_kept_offers() has asked for them.
   [[nodiscard]] Time answer(Calls& calls, Time now);
   // Takes up to `amounts` from the offer, for a helper task that is not an instance. Returns empty
   // resources if the offer has less memory than `amounts`.
-  [[nodiscard]] Resources take_some(std::size_t offer, const Service& service,
-                                    const Quantities& amounts);
+  [[nodiscard]] Resources take_up_to(std::size_t offer, const Service& service,
+                                     const Quantities& amounts);
   // Restricts place() to the offers for which `admits` returns true. Pass null to lift the
   // restriction.
-  void confine(std::function<bool(const Offer&)> admits) { confinement_ = std::move(admits); }
+  void set_offer_filter(std::function<bool(const Offer&)> admits) {
+    offer_filter_ = std::move(admits);
+  }
   // Returns the index of an offer that has the resources of `offer` and also `more`, or nothing. If
-  // necessary, it merges two offers of the same agent, and the caller must then call operate() on
-  // the result.
-  [[nodiscard]] std::optional<std::size_t> joined_with(std::size_t offer, const Resources& more);
+  // necessary, it merges two offers of the same agent, and the caller must then call
+  // add_operation() on the result.
+  [[nodiscard]] std::optional<std::size_t> merge_to_include(std::size_t offer,
+                                                            const Resources& more);
 
  private:
   struct Held {
@@ -156,7 +160,7 @@ class OfferPool {
     std::vector<Offer> kept = {};
     // The only service that may use this entry, because the resources were released by its
     // instance. Empty if the entry includes an ordinary offer.
-    std::string keeper = {};
+    std::string kept_for = {};
     Time kept_until = {};
     // True if the service `keeper` has asked in this step to keep holding the offer.
     bool wanted = false;
@@ -169,7 +173,7 @@ class OfferPool {
   // `kept` is the index of an offer of resources that an ended instance has released. If the task
   // fits only into these resources and another offer of the same agent together, merges them into
   // that other offer. Returns the index of the offer that has the resources afterwards.
-  [[nodiscard]] std::size_t widen(std::size_t kept, const TaskSpec& task, std::uint64_t turn);
+  [[nodiscard]] std::size_t merge_kept(std::size_t kept, const TaskSpec& task, std::uint64_t turn);
 
   [[nodiscard]] std::vector<Candidate> candidates(Service& service, const TaskSpec& task,
                                                   const AgentFitness& fitness,
@@ -185,15 +189,15 @@ class OfferPool {
   std::vector<Held> held_;
   std::map<AgentId, Ref<AgentInfo>> agents_;
   // The time at which offers will have been collected for long enough to compare them.
-  Time gathered_;
-  std::set<Text> gathering_;  // The roles that wait for more offers to compare.
+  Time gathering_ends_;
+  std::set<Text> gathering_roles_;  // The roles that wait for more offers to compare.
   bool preemption_ = false;
   Time horizon_{INT64_MIN};
   AgentRules* rules_ = nullptr;
   std::set<AgentId> failing_;
   std::vector<Prerequisite> prerequisites_;
   const Host* host_ = nullptr;
-  std::function<bool(const Offer&)> confinement_;
+  std::function<bool(const Offer&)> offer_filter_;
 };
 
 }  // namespace meseta::services

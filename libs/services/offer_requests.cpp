@@ -19,7 +19,7 @@ namespace {
 std::optional<CountedShape> copies_for(const Service& service, std::size_t count) {
   const TaskSpec& task = launched_version(service)->task;
   const bool compares = !task.constraints.empty() || !task.spread.empty() ||
-                        !task.container.data_of.empty() || task.container.all_gpus ||
+                        !task.container.data_owner.empty() || task.container.all_gpus ||
                         (!service.project.empty() && !task.volumes.empty());
   if (compares || count > OfferRequests::kCopiesMax) return {};
   return CountedShape{make_ref(shape_of(service.name, task, task.ports)),
@@ -27,7 +27,8 @@ std::optional<CountedShape> copies_for(const Service& service, std::size_t count
 }
 
 std::vector<std::string> roles_of_need(const OfferRequests::Need& need) {
-  return need.whole.empty() ? std::vector{launched_version(*need.service)->task.role} : need.whole;
+  return need.all_offer_roles.empty() ? std::vector{launched_version(*need.service)->task.role}
+                                      : need.all_offer_roles;
 }
 
 // Removes the shapes with the lowest priorities until the demand is within the limits for a demand.
@@ -50,9 +51,9 @@ bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls&
   std::set<std::string> comparing;
   next_ = kTimeMax;
   for (const Need& need : needs) {
-    for (const std::string& role : need.whole)
+    for (const std::string& role : need.all_offer_roles)
       demands[*comparing.insert(role).first].role = Text(role);
-    if (!need.whole.empty()) continue;
+    if (!need.all_offer_roles.empty()) continue;
     const std::string& role = launched_version(*need.service)->task.role;
     RoleDemand& demand = demands[role];
     demand.role = Text(role);
@@ -68,7 +69,7 @@ bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls&
   }
   // A role that needs nothing keeps its shapes with a count of 0, because a role without shapes is
   // offered all agents.
-  for (const auto& [role, asked] : asked_) {
+  for (const auto& [role, asked] : sent_) {
     const auto [idle, fresh] = demands.try_emplace(role, asked.demand);
     if (!fresh) continue;
     for (CountedShape& shape : idle->second.shapes) shape.count = 0;
@@ -83,7 +84,7 @@ bool OfferRequests::awaits(Time at, Time now) {
 
 void OfferRequests::note_waits(std::span<const Need> needs, Time now) {
   if (std::exchange(interrupted_, false)) {
-    for (const std::string& role : looking_) looks_[role].until = now + kLook;
+    for (const std::string& role : scanning_) scans_[role].until = now + kScanDuration;
   }
   std::map<std::string, Wait> before = std::exchange(waits_, {});
   std::set<std::string> curious;
@@ -91,32 +92,32 @@ void OfferRequests::note_waits(std::span<const Need> needs, Time now) {
     const Wait& last = before[need.service->name];
     Time since = need.missing == last.missing ? last.since : now;
     for (const std::string& role : roles_of_need(need)) {
-      if (need.unseen > 0 || need.reviews) curious.insert(role);
-      if (need.unseen > last.unseen) since = looks_[role].until = now + kLook;
+      if (need.scan_needs > 0 || need.rescans) curious.insert(role);
+      if (need.scan_needs > last.scan_needs) since = scans_[role].until = now + kScanDuration;
     }
-    if (need.unseen > 0) since = std::max(since, last.since);
-    waits_[need.service->name] = {need.missing, need.unseen, since};
+    if (need.scan_needs > 0) since = std::max(since, last.since);
+    waits_[need.service->name] = {need.missing, need.scan_needs, since};
   }
-  for (auto& [role, look] : looks_) {
+  for (auto& [role, look] : scans_) {
     if (!curious.contains(role) && !look.repeated) look.until = std::min(look.until, now);
   }
 }
 
-bool OfferRequests::looks(const std::string& role, bool asks, bool reviews, Time now) {
-  Look& look = looks_[role];
-  if (!look.repeated || (asks && !look.asks)) look.calm_since = now;
-  look.asks = asks;
+bool OfferRequests::should_scan(const std::string& role, bool asks, bool reviews, Time now) {
+  OfferScan& look = scans_[role];
+  if (!look.repeated || (asks && !look.has_demand)) look.pause_since = now;
+  look.has_demand = asks;
   look.repeated = reviews;
-  const Time due = std::max(look.calm_since, look.until) + (asks ? kLookPauseMax : kLookPauseMin);
-  if (reviews && !awaits(due, now)) look.until = now + kLook;
+  const Time due = std::max(look.pause_since, look.until) + (asks ? kScanPauseMax : kScanPauseMin);
+  if (reviews && !awaits(due, now)) look.until = now + kScanDuration;
   return awaits(look.until, now);
 }
 
-bool OfferRequests::ask_for_room(std::span<const Text> roles, std::span<const Need> needs,
-                                 bool used, Time now, Calls& calls) {
+bool OfferRequests::ask_with_preemption(std::span<const Text> roles, std::span<const Need> needs,
+                                        bool used, Time now, Calls& calls) {
   std::map<std::string, RoleDemand> demands;
   for (const Text& role : roles) demands.try_emplace(role.str());
-  for (const auto& [role, asked] : asked_) demands.try_emplace(role);
+  for (const auto& [role, asked] : sent_) demands.try_emplace(role);
   std::set<std::string> comparing;
   std::set<std::string> overdue;
   std::set<std::string> reviewed;
@@ -126,17 +127,18 @@ bool OfferRequests::ask_for_room(std::span<const Text> roles, std::span<const Ne
     const bool patient = need.missing > 0 && awaits(need.service->compares_from, now);
     for (const std::string& role : roles_of_need(need)) {
       demands.try_emplace(role);
-      if (need.reviews) reviewed.insert(role);
+      if (need.rescans) reviewed.insert(role);
       if (patient) comparing.insert(role);
     }
     const Time since = waits_[need.service->name].since;
-    for (const Room& room : need.rooms) {
-      CountedShape& copies = demands[room.role].shapes.emplace_back(room.copies);
-      if (room.preferred && awaits(since + room.preferred_for, now)) copies.shape = room.preferred;
-      if (!patient) overdue.insert(room.role);
+    for (const ExactDemand& exact : need.demands) {
+      CountedShape& copies = demands[exact.role].shapes.emplace_back(exact.copies);
+      if (exact.preferred && awaits(since + exact.preferred_for, now))
+        copies.shape = exact.preferred;
+      if (!patient) overdue.insert(exact.role);
     }
   }
-  looking_.clear();
+  scanning_.clear();
   // A role that needs nothing still sends a demand, with a count of 0. Otherwise the role could not
   // lend its guarantee while another role waits.
   const auto idle = make_ref(
@@ -146,10 +148,10 @@ bool OfferRequests::ask_for_room(std::span<const Text> roles, std::span<const Ne
     demand.placement = PreferredPlacement::Spread;
     const bool reviews = cut_to_limits(demand) || reviewed.contains(role);
     if (overdue.contains(role)) comparing.erase(role);
-    if (looks(role, !demand.shapes.empty(), reviews, now)) looking_.insert(role);
+    if (should_scan(role, !demand.shapes.empty(), reviews, now)) scanning_.insert(role);
     if (demand.shapes.empty()) demand.shapes.push_back({idle, 0});
   }
-  comparing.insert(looking_.begin(), looking_.end());
+  comparing.insert(scanning_.begin(), scanning_.end());
   return send(std::move(demands), comparing, used, calls) && !needs.empty();
 }
 
@@ -160,14 +162,13 @@ bool OfferRequests::send(std::map<std::string, RoleDemand> demands,
     if (comparing.contains(role) || !validate_demand(demand)) demand.shapes.clear();
     const bool all_offers = demand.shapes.empty();
     const bool waits = !all_offers && demand.shapes.front().count > 0;
-    const auto known = asked_.find(role);
-    const bool told = known == asked_.end()
-                          ? all_offers
-                          : known->second.current && known->second.demand == demand;
+    const auto known = sent_.find(role);
+    const bool already_sent =
+        known == sent_.end() ? all_offers : known->second.current && known->second.demand == demand;
     // Answering offers changes the counts that the master keeps for a demand, so an unchanged
     // demand is sent again afterwards.
-    if (told && !(used && waits)) continue;
-    asked_[role] = {demand};
+    if (already_sent && !(used && waits)) continue;
+    sent_[role] = {demand};
     calls.request(std::move(demand));
     revives = revives || all_offers || waits;
   }
@@ -176,7 +177,7 @@ bool OfferRequests::send(std::map<std::string, RoleDemand> demands,
 
 void OfferRequests::forget() {
   interrupted_ = true;
-  for (auto& [role, asked] : asked_) asked.current = false;
+  for (auto& [role, asked] : sent_) asked.current = false;
 }
 
 }  // namespace meseta::services

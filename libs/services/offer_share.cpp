@@ -9,7 +9,7 @@ namespace meseta::services {
 
 namespace {
 
-Ranges only(std::uint64_t port) { return Ranges({{port, port}}); }
+Ranges single_port(std::uint64_t port) { return Ranges({{port, port}}); }
 
 // Returns the port at position `turn` in `ports`, wrapping around at the end. `ports` must not be
 // empty.
@@ -26,7 +26,7 @@ Resource port_resource(const Resources& offered, std::uint32_t port) {
   offered.for_each([&](const Resource& entry) {
     if (entry.name.is(KnownName::Ports) && entry.ranges.contains(port)) found = entry;
   });
-  found.ranges = only(port);
+  found.ranges = single_port(port);
   return found;
 }
 
@@ -65,7 +65,7 @@ Result<Share> share_of(const Resources& offered, const Quantities& amounts,
   for (const Port& port : ports) {
     if (port.host == 0) continue;
     if (!free.contains(port.host)) return refuse("port " + std::to_string(port.host));
-    free.subtract(only(port.host));
+    free.subtract(single_port(port.host));
   }
   // System ports are never chosen automatically. An operator offers them for a service that names
   // them, such as a proxy.
@@ -74,7 +74,7 @@ Result<Share> share_of(const Resources& offered, const Quantities& amounts,
     if (port.host == 0) {
       if (free.empty()) return refuse("ports");
       port.host = nth_port(free, turn);
-      free.subtract(only(port.host));
+      free.subtract(single_port(port.host));
     }
     share.resources.add(port_resource(offered, port.host));
   }

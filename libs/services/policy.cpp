@@ -65,21 +65,21 @@ ServicesPolicy::ServicesPolicy(State state, std::shared_ptr<Host> host,
       offers_(matchers),
       owner_(host_->owner()),
       addresses_(std::make_unique<AddressBook>()),
-      rooms_(std::make_unique<RoomShapes>(*host_, matchers)),
+      demand_shapes_(std::make_unique<DemandShapes>(*host_, matchers)),
       agents_(std::make_unique<AgentRoster>(matchers)),
       data_(std::make_unique<DataOffers>(owner_)),
       mover_(std::make_shared<DataMover>(*host_)),
       paths_(std::make_shared<HostPaths>(*host_, std::move(matchers))) {
-  offers_.ask(*host_);
+  offers_.set_host(*host_);
   touch_all();
 }
 
 ServicesPolicy::~ServicesPolicy() = default;
 
-void ServicesPolicy::obey(std::shared_ptr<AgentRules> rules) {
+void ServicesPolicy::set_rules(std::shared_ptr<AgentRules> rules) {
   rules_ = std::move(rules);
-  offers_.obey(*rules_);
-  rooms_->obey(*rules_);
+  offers_.set_rules(*rules_);
+  demand_shapes_->set_rules(*rules_);
 }
 
 Result<std::string> ServicesPolicy::change(const Change& change, const ChangeFacts& facts) {
@@ -92,9 +92,9 @@ Result<std::string> ServicesPolicy::change(const Change& change, const ChangeFac
 }
 
 void ServicesPolicy::set_agents(std::span<const KnownAgent> agents) {
-  agents_->tell(agents);
-  rooms_->tell(agents);
-  offers_.tell(agents);
+  agents_->set_agents(agents);
+  demand_shapes_->set_agents(agents);
+  offers_.set_agents(agents);
   paths_->set_agents(agents);
   for (Service& service : state_.services) {
     if (service.has_slots()) touch(service);
@@ -109,25 +109,25 @@ bool ServicesPolicy::set_ips(const std::map<AgentId, Text>& ips) {
   close_gaps();
   bool moved = false;
   for (Service& service : state_.services) {
-    if (!follow_agents(service, ips)) continue;
+    if (!update_agent_ips(service, ips)) continue;
     touch(service);
     moved = true;
   }
   return moved;
 }
 
-void ServicesPolicy::refilled(const Text& task, std::uint64_t ticket) {
+void ServicesPolicy::on_refilled(const Text& task, std::uint64_t ticket) {
   Service* const service = state_.find(service_of(task));
   Instance* const instance = service == nullptr ? nullptr : service->find(task);
   if (instance == nullptr || instance->refill_ticket != ticket) return;
-  instance->refilled = instance->refill_digest;
+  instance->refilled_digest = instance->pending_digest;
   instance->stale_since = kTimeMax;
   touch(*service);
 }
 
-void ServicesPolicy::hear(const DataAnswer& answer) {
+void ServicesPolicy::on_answer(const DataAnswer& answer) {
   close_gaps();
-  Service* const service = mover_->hear(state_, answer);
+  Service* const service = mover_->on_answer(state_, answer);
   if (service == nullptr) return;
   for (Service& one : state_.services) {
     if (&one == service || shares_with(one, service->name)) touch(one);
@@ -142,7 +142,7 @@ void ServicesPolicy::note_early_check(const Text& task, std::string failure) {
   touch(*service);
 }
 
-bool ServicesPolicy::review_cluster(bool only_quotas) {
+bool ServicesPolicy::on_cluster_changed(bool only_quotas) {
   bool is_concerned = false;
   for (Service& service : state_.services) {
     if (only_quotas && service.unplaced == 0) continue;
@@ -161,7 +161,7 @@ void ServicesPolicy::touch(Service& service) {
 
 void ServicesPolicy::touch_all() {
   for (Service& service : state_.services) {
-    service.usual_user = owner_.user;
+    service.default_user = owner_.user;
     touch(service);
   }
 }
@@ -197,13 +197,13 @@ void ServicesPolicy::subscribed(FrameworkId, Time now, Calls& calls) {
   declared_.reset();
   declaration_due_ = true;
   // This must come before any acknowledgement, because the master waits for the declaration.
-  declare(calls);
+  declare_services(calls);
   subscribed_at_ = now;
-  as_stored_since_ = kTimeMax;
-  next_silence_watch_ = kTimeMax;
+  matching_since_ = kTimeMax;
+  next_unconfirmed_check_ = kTimeMax;
   const auto has_instances = [](const Service& one) { return !one.instances.empty(); };
   if (std::any_of(state_.services.begin(), state_.services.end(), has_instances))
-    watch_silence_soon(now);
+    schedule_unconfirmed_check(now);
   for (Service& service : state_.services) {
     // With a master that preempts, resetting `asked` would withdraw a demand for which tasks are
     // already being killed.
@@ -226,13 +226,13 @@ void ServicesPolicy::offered(std::span<const Offer> offers, Time now, Calls& cal
     labelled.assign(offers.begin(), offers.end());
     for (Offer& offer : labelled) offer.info = rules_->labelled(*offer.info);
     offers_.add(labelled, now);
-    std::erase_if(labelled, [&](const Offer& offer) { return rules_->closed(*offer.info); });
+    std::erase_if(labelled, [&](const Offer& offer) { return rules_->forbids_all(*offer.info); });
     offers = labelled;
   } else {
     offers_.add(offers, now);
   }
   agents_->note_offers(offers, now);
-  if (host_->master_preempts()) rooms_->note_offers(offers);
+  if (host_->master_preempts()) demand_shapes_->note_offers(offers);
   wake_soon(now, calls);
 }
 
@@ -242,21 +242,21 @@ void ServicesPolicy::rescinded(std::span<const OfferId> offers, Time, Calls&) {
 
 void ServicesPolicy::inverse_offered(std::span<const InverseOffer> offers, Time now, Calls& calls) {
   if (!owner_.in_cluster) return;
-  agents_->note_leaving(offers);
+  agents_->add_inverse_offers(offers);
   touch_all();
   wake_soon(now, calls);
 }
 
 void ServicesPolicy::inverse_rescinded(std::span<const OfferId> offers, Time now, Calls& calls) {
   if (!owner_.in_cluster) return;
-  agents_->note_staying(offers);
+  agents_->remove_inverse_offers(offers);
   touch_all();
   wake_soon(now, calls);
 }
 
 void ServicesPolicy::operation_update(const OperationStatus& status, Time now, Calls& calls) {
   close_gaps();
-  if (Service* const service = DataOffers::hear(state_, status)) {
+  if (Service* const service = DataOffers::apply_update(state_, status)) {
     touch(*service);
     wake_soon(now, calls);
   }
@@ -264,7 +264,7 @@ void ServicesPolicy::operation_update(const OperationStatus& status, Time now, C
 
 void ServicesPolicy::agent_failed(AgentId agent, Time, Calls&) {
   agents_->note_failed(agent);
-  rooms_->note_failed(agent);
+  demand_shapes_->note_failed(agent);
 }
 
 void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) {
@@ -287,8 +287,8 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
     }
     if (instance != nullptr) on_absent_task(*service, *instance, status, now);
   } else if (instance == nullptr) {
-    on_given_up(service, status, now, calls);
-  } else if (instance->task == status.task && !instance->given_up()) {
+    on_abandoned_task(service, status, now, calls);
+  } else if (instance->task == status.task && !instance->is_abandoned()) {
     const bool was_starting = instance->is_starting();
     const std::uint32_t failed_checks = instance->failed_checks;
     instance->hear(status, now);
@@ -304,9 +304,9 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
     if (was_starting && instance->is_running()) note_start(*service, *instance);
     if (status.state == TaskState::Running) {
       note_pulled(*service, *instance);
-      if (DataVolume* const volume = volume_of(*service, instance->index)) volume->proven = true;
+      if (DataVolume* const volume = volume_of(*service, instance->index)) volume->confirmed = true;
     }
-  } else if (instance->given_up()) {
+  } else if (instance->is_abandoned()) {
     // The task is only waiting to be killed, but this update shows that its agent is answering.
     instance->confirmed = true;
     instance->unknown = false;
@@ -344,8 +344,8 @@ void ServicesPolicy::note_stray(const StatusUpdate& status) {
 
 // Handles a running task that does not belong to any instance. Usually the scheduler had dropped
 // the task because its agent was unreachable, and the agent has reregistered.
-void ServicesPolicy::on_given_up(Service* service, const StatusUpdate& status, Time now,
-                                 Calls& calls) {
+void ServicesPolicy::on_abandoned_task(Service* service, const StatusUpdate& status, Time now,
+                                       Calls& calls) {
   if (owner_.in_cluster && is_stray(status.task, now)) {
     note_stray(status);
   } else if (service == nullptr) {

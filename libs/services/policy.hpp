@@ -30,7 +30,7 @@ class DataMover;
 class DataOffers;
 class HostPaths;
 struct EndCause;
-class RoomShapes;
+class DemandShapes;
 struct DataAnswer;
 struct InstanceSlot;
 struct PathAnswer;
@@ -55,9 +55,10 @@ class ServicesPolicy final : public SchedulerPolicy {
   }
   [[nodiscard]] Host& host() const { return *host_; }
   // Sets the placement rules of a scenario. It must be called before the policy has started.
-  void obey(std::shared_ptr<AgentRules> rules);
+  void set_rules(std::shared_ptr<AgentRules> rules);
   // Applies a user's change, and returns the lines to show to the user. The caller must call
-  // woken() after this function, and after each of the following functions up to review_cluster().
+  // woken() after this function, and after each of the following functions up to
+  // on_cluster_changed().
   [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {});
   // Sets the list of all agents. Call it whenever the list changes. If it is never called, the
   // policy knows only the agents that it is offered.
@@ -66,18 +67,18 @@ class ServicesPolicy final : public SchedulerPolicy {
   // the address of an instance or a volume has changed.
   [[nodiscard]] bool set_ips(const std::map<AgentId, Text>& ips);
   // Reports that the agent has completed the Host::refill() request with this ticket.
-  void refilled(const Text& task, std::uint64_t ticket);
+  void on_refilled(const Text& task, std::uint64_t ticket);
   // Passes on an agent's answer to an order that was sent with Host::send().
-  void hear(const DataAnswer& answer);
-  // Passes on an agent's answer to a question that was sent with Host::ask().
-  void hear(AgentId agent, const PathAnswer& answer);
+  void on_answer(const DataAnswer& answer);
+  // Passes on an agent's answer to a question that was sent with Host::query_paths().
+  void on_answer(AgentId agent, const PathAnswer& answer);
   // Records why a task's health check fails during the start, while its agent does not count the
   // failures yet.
   void note_early_check(const Text& task, std::string failure);
   // Makes the next step read Host::abilities() and Host::quota_limits() again. With `only_quotas`,
   // this affects only services that have instances waiting for offers, and the function returns
   // false if there are none. Otherwise it returns true.
-  [[nodiscard]] bool review_cluster(bool only_quotas);
+  [[nodiscard]] bool on_cluster_changed(bool only_quotas);
 
   void started(Time now, Calls& calls) override;
   void subscribed(FrameworkId framework, Time now, Calls& calls) override;
@@ -100,7 +101,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   void touch(Service& service);
   void touch_all();
   [[nodiscard]] bool is_stray(const Text& task, Time now);
-  void on_given_up(Service* service, const StatusUpdate& status, Time now, Calls& calls);
+  void on_abandoned_task(Service* service, const StatusUpdate& status, Time now, Calls& calls);
   void note_stray(const StatusUpdate& status);
 
   // The following functions are defined in policy_ends.cpp.
@@ -123,11 +124,11 @@ class ServicesPolicy final : public SchedulerPolicy {
   // Returns true if the cause shows that the instance must be launched in another way, for example
   // without Docker. The function records that for the next launch, and the end does not count as a
   // failure.
-  [[nodiscard]] bool learn_from(Service& service, const Instance& ended, const EndCause& cause);
+  [[nodiscard]] bool adapt_launch(Service& service, const Instance& ended, const EndCause& cause);
 
   // The following functions are defined in policy_silence.cpp.
-  [[nodiscard]] Time watch_silence(Time now, Calls& calls);
-  void watch_silence_soon(Time now);
+  [[nodiscard]] Time check_unconfirmed(Time now, Calls& calls);
+  void schedule_unconfirmed_check(Time now);
 
   // The following functions are defined in policy_held.cpp.
   void update_while_held(Instance* instance, const StatusUpdate& status, Time now);
@@ -167,8 +168,8 @@ class ServicesPolicy final : public SchedulerPolicy {
                                                      std::vector<InstanceSlot>& empty, Time now);
   // Returns true if the slot must wait while its volume is being enlarged. If the volume cannot
   // grow, returns false, and the instance uses the volume at its current size.
-  [[nodiscard]] bool grows(Service& service, const InstanceSlot& slot, std::size_t offer,
-                           const Resources& volume, Time now);
+  [[nodiscard]] bool awaits_growth(Service& service, const InstanceSlot& slot, std::size_t offer,
+                                   const Resources& volume, Time now);
   // Creates volumes for the slots in `unbound`, which have no agent yet. Removes from `unbound`
   // each slot that gets a volume or waits for an existing volume.
   void make_volumes(Service& service, std::vector<InstanceSlot>& unbound, Time now);
@@ -190,13 +191,13 @@ class ServicesPolicy final : public SchedulerPolicy {
                                       Time now);
   // Returns true if the task cannot start because it lacks a private address, a folder, or a
   // service that it names in `uses`. Records that as the reason for waiting.
-  [[nodiscard]] bool lacks_needs(Service& service, const TaskSpec& task, Time now);
+  [[nodiscard]] bool awaits_prerequisites(Service& service, const TaskSpec& task, Time now);
   // Returns true if a task that we have no record of still runs for this service, so that a new
   // instance must wait. Records that as the reason for waiting.
   [[nodiscard]] bool awaits_stray(Service& service) const;
 
   [[nodiscard]] Time step(Time now, Calls& calls);
-  void declare(Calls& calls);
+  void declare_services(Calls& calls);
   void kill_unwanted_strays(Calls& calls);
   [[nodiscard]] OfferRequests::Need use_offers(Service& service, Time now, Calls& calls);
   [[nodiscard]] std::vector<Service*> due_services(Time now);
@@ -209,7 +210,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   // Returns true if an update must wait because it would stop instances although no agent is known
   // to be able to run their replacements.
   [[nodiscard]] bool update_awaits_abilities(const Service& service) const;
-  void review_findings(Service& service, Time now) const;
+  void update_findings(Service& service, Time now) const;
   [[nodiscard]] AddressPool& address_pool(Time now);
   [[nodiscard]] Publication publication_of(Service& service, Time now, Time& next);
 
@@ -224,7 +225,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   Time next_change_ = kTimeMax;
   Owner owner_;
   std::unique_ptr<AddressBook> addresses_;
-  std::unique_ptr<RoomShapes> rooms_;  // Used only with a master that preempts.
+  std::unique_ptr<DemandShapes> demand_shapes_;  // Used only with a master that preempts.
   std::unique_ptr<AgentRoster> agents_;
   std::unique_ptr<DataOffers> data_;
   std::uint64_t revisions_ = 0;
@@ -235,15 +236,15 @@ class ServicesPolicy final : public SchedulerPolicy {
   bool declaration_due_ = true;
   // True if some service has `at_least`. The master may then not kill the tasks when a drain's
   // deadline passes, so this scheduler does that.
-  bool ends_drains_ = false;
+  bool enforces_drains_ = false;
   Time subscribed_at_;
-  Time next_silence_watch_ = kTimeMax;
+  Time next_unconfirmed_check_ = kTimeMax;
   // The status updates about ended or unreachable tasks that arrived while the state was on hold.
   // They are applied when the hold ends.
   std::map<Text, StatusUpdate> deferred_;
   // While the state is on hold after a restore: the time since which the running tasks have matched
   // the stored state, or kTimeMax.
-  Time as_stored_since_ = kTimeMax;
+  Time matching_since_ = kTimeMax;
   // Maps each removed service that may not stop yet to a service that must stop first. It is
   // recomputed in each step. See reconcile/ordering.hpp.
   std::map<std::string, std::string> needed_by_;

@@ -42,9 +42,9 @@ bool never_started(const Service& service, const Instance& ended, const StatusUp
 // Returns true if a stopping instance on an unreachable agent must be kept until its end is
 // reported, because its replacement must not start while it may still run. A service with data does
 // not need this, because its volume is not offered while it is in use.
-bool must_be_seen_to_end(const Service& service, const Instance& instance,
+bool needs_confirmed_end(const Service& service, const Instance& instance,
                          const StatusUpdate& status) {
-  return !is_terminal(status.state) && instance.is_stopping() && !instance.given_up() &&
+  return !is_terminal(status.state) && instance.is_stopping() && !instance.is_abandoned() &&
          service.stops_first() && !service.has_data() && !service.removed;
 }
 
@@ -55,7 +55,8 @@ StatusUpdate as_failed_check(StatusUpdate status) {
 
 // Returns true if the update reports the normal end of a step or a sidecar, after which the other
 // tasks of the group keep running.
-bool is_expected(const Service& service, const Instance& instance, const StatusUpdate& status) {
+bool is_companion_done(const Service& service, const Instance& instance,
+                       const StatusUpdate& status) {
   const Version* const version = service.version(instance.version);
   if (status.task == instance.task || version == nullptr) return false;
   const std::string_view name = status.task.view().substr(instance.task.size() + 1);
@@ -94,12 +95,12 @@ void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
     if (status.task == instance.task) on_absent(service, instance, status, now);
     return;
   }
-  if (must_be_seen_to_end(service, instance, status))
+  if (needs_confirmed_end(service, instance, status))
     return on_absent(service, instance, status, now);
   if (std::erase(instance.members, status.task) == 0) return;
   // The main task has ended, so the next step kills the sidecars.
   if (status.task == instance.task) instance.kill_at = kTimeMax;
-  if (!is_expected(service, instance, status)) {
+  if (!is_companion_done(service, instance, status)) {
     if (instance.live() || (instance.end && !is_failure(*instance.end) && is_failure(status))) {
       instance.end = status;
       if (status.task != instance.task)
@@ -115,11 +116,11 @@ void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
 void ServicesPolicy::on_absent(Service& service, Instance& instance, const StatusUpdate& status,
                                Time now) {
   const bool is_lost = !is_terminal(status.state) && !instance.is_stopping();
-  if (is_lost || must_be_seen_to_end(service, instance, status)) {
+  if (is_lost || needs_confirmed_end(service, instance, status)) {
     agents_->note_failed(instance.agent);
     instance.lost_since = std::min(instance.lost_since, now);
     instance.unknown = false;
-    if (service.terms.job || service.stops_first()) watch_silence_soon(now);
+    if (service.terms.job || service.stops_first()) schedule_unconfirmed_check(now);
     if (!is_lost) return;
     if (!instance.is_lost()) {
       PROBE("services: an instance is lost");
@@ -165,13 +166,13 @@ void ServicesPolicy::on_end(Service& service, const Instance& instance, const St
   leave_gap(service, instance);
   const Time wall = host_->wall_time(now);
   const bool is_preempted = status.reason == StatusReason::ContainerPreempted;
-  if (is_preempted || (ended.departure.reason == StopReason::Drain ||
-                       ended.departure.reason == StopReason::Maintenance ||
+  if (is_preempted || (ended.stop_request.reason == StopReason::Drain ||
+                       ended.stop_request.reason == StopReason::Maintenance ||
                        status.reason == StatusReason::AgentDraining)) {
     note_event(service, {.kind = "move",
                          .text = "an instance left " + ended.hostname +
                                  (is_preempted ? ": " + reason_in(status)
-                                  : ended.departure.reason == StopReason::Maintenance
+                                  : ended.stop_request.reason == StopReason::Maintenance
                                       ? " ahead of maintenance"
                                       : ", which is drained"),
                          .at = wall});
@@ -179,7 +180,7 @@ void ServicesPolicy::on_end(Service& service, const Instance& instance, const St
   if (is_preempted || !counts) return;
   EndCause cause = cause_of_end(ended, status);
   advise_on_login(service, owner_.in_cluster, cause);
-  if (learn_from(service, ended, cause)) {
+  if (adapt_launch(service, ended, cause)) {
     if (DataVolume* const volume = volume_of(service, ended.index))
       volume->unused = ended.first_on_volume;
     return;
@@ -201,13 +202,13 @@ void ServicesPolicy::on_end(Service& service, const Instance& instance, const St
   if (never_started(service, ended, status)) {
     if (ended.first_on_volume) {
       const auto is_other = [&](AgentId agent) { return agent != ended.agent; };
-      abandon_unused_volume(
-          service, ended,
-          !agents_->told() || std::ranges::any_of(agents_->matching(service, now), is_other));
+      abandon_unused_volume(service, ended,
+                            !agents_->has_agent_list() ||
+                                std::ranges::any_of(agents_->matching(service, now), is_other));
     }
     const DataVolume* const volume = volume_of(service, ended.index);
     if (volume != nullptr && owner_.in_cluster && transfer_of(service, ended.index) == nullptr)
-      mover_->inquire(*volume, now);
+      mover_->query_volume(*volume, now);
     return note_failed_launch(service, ended, std::move(why), now);
   }
   if (is_failure(status) && !(service.terms.job && status.state == TaskState::Finished)) {
@@ -216,7 +217,7 @@ void ServicesPolicy::on_end(Service& service, const Instance& instance, const St
   if (service.terms.job) {
     const bool drained =
         (status.reason == StatusReason::AgentDraining && status.state != TaskState::Finished) ||
-        (ended.departure.overdue && status.state == TaskState::Killed);
+        (ended.stop_request.overdue && status.state == TaskState::Killed);
     if (drained && owner_.in_cluster) return;
     note_run_end(service, ended, status.state, std::move(why), now);
   } else if (is_failure(status)) {
@@ -224,7 +225,7 @@ void ServicesPolicy::on_end(Service& service, const Instance& instance, const St
   }
 }
 
-bool ServicesPolicy::learn_from(Service& service, const Instance& ended, const EndCause& cause) {
+bool ServicesPolicy::adapt_launch(Service& service, const Instance& ended, const EndCause& cause) {
   const Version* const version = launched_version(service);
   const TaskSpec& task = version != nullptr ? version->task : service.target.task;
   if (cause.kind == EndCause::Kind::NoDocker) {
@@ -237,7 +238,7 @@ bool ServicesPolicy::learn_from(Service& service, const Instance& ended, const E
     without_root_.insert(ended.agent);
     return true;
   }
-  return pull_otherwise(service, ended, cause);
+  return try_pull_fallback(service, ended, cause);
 }
 
 }  // namespace meseta::services

@@ -10,7 +10,7 @@
 
 namespace meseta::services {
 
-void ServicesPolicy::hear(AgentId agent, const PathAnswer& answer) {
+void ServicesPolicy::on_answer(AgentId agent, const PathAnswer& answer) {
   paths_->note_answer(agent, answer);
   // Only services of Compose projects are woken here. Other waiting services check again within a
   // second.
@@ -37,13 +37,14 @@ bool ServicesPolicy::awaits_data(Service& service, const TaskSpec& task, Time no
 void ServicesPolicy::confine_offers(const Service& service, const PathVerdict& verdict) {
   std::vector<OfferPool::Prerequisite> all = prerequisites_of(state_, service);
   all.push_back({.ready = verdict.allowed, .reason = verdict.reason});
-  offers_.require(std::move(all));
+  offers_.set_prerequisites(std::move(all));
 }
 
 bool ServicesPolicy::awaits_paths(Service& service, const TaskSpec& task, Time now) {
   const PathVerdict* const verdict = paths_->judge(state_, service, task, now);
   if (verdict == nullptr) return false;
-  if (!verdict->wait.empty()) note_wait(service, {ConditionKind::Paths, verdict->wait});
+  if (!verdict->wait_reason.empty())
+    note_wait(service, {ConditionKind::Paths, verdict->wait_reason});
   if (offers_.size() > 0) confine_offers(service, *verdict);
   return verdict->allowed.empty();
 }
@@ -51,8 +52,8 @@ bool ServicesPolicy::awaits_paths(Service& service, const TaskSpec& task, Time n
 bool ServicesPolicy::update_awaits_paths(Service& service, Time now) {
   if (service.removed || service.instances.empty()) return false;
   const PathVerdict* const verdict = paths_->judge(state_, service, service.target.task, now);
-  if (verdict == nullptr || verdict->wait.empty()) return false;
-  note_wait(service, {ConditionKind::Paths, verdict->wait});
+  if (verdict == nullptr || verdict->wait_reason.empty()) return false;
+  note_wait(service, {ConditionKind::Paths, verdict->wait_reason});
   return true;
 }
 

@@ -10,10 +10,10 @@ namespace {
 
 // How often a held state is checked. It must be polled, because no event signals that a job's
 // scheduled time has passed.
-constexpr Duration kHeldReview = seconds(1);
+constexpr Duration kHeldCheckInterval = seconds(1);
 // How long the running tasks must match the stored state before the hold ends. This gives the last
 // agent time to report its other tasks.
-constexpr Duration kReportsSettle = seconds(2);
+constexpr Duration kHoldSettleTime = seconds(2);
 
 }  // namespace
 
@@ -23,7 +23,7 @@ void ServicesPolicy::update_while_held(Instance* instance, const StatusUpdate& s
   if (is_present(status.state)) {
     deferred_.erase(status.task);
     if (instance == nullptr) return note_stray(status);
-    if (instance->task == status.task && !instance->given_up()) instance->hear(status, now);
+    if (instance->task == status.task && !instance->is_abandoned()) instance->hear(status, now);
     return;
   }
   state_.strays.erase(status.task);
@@ -52,8 +52,8 @@ Time ServicesPolicy::step_while_held(Time now, Calls& calls) {
   kill_unwanted_strays(calls);
   calls.suppress();
   static_cast<void>(offers_.answer(calls));
-  as_stored_since_ = differs ? kTimeMax : std::min(as_stored_since_, now);
-  if (differs || now < as_stored_since_ + kReportsSettle) return now + kHeldReview;
+  matching_since_ = differs ? kTimeMax : std::min(matching_since_, now);
+  if (differs || now < matching_since_ + kHoldSettleTime) return now + kHeldCheckInterval;
   resume(state_, Change::Kind::ResumeStored, {.at = wall});
   return now;
 }

@@ -27,7 +27,7 @@ namespace meseta::services {
 
 namespace {
 
-constexpr Duration kAddressesReview = seconds(5);
+constexpr Duration kAddressCheckInterval = seconds(5);
 
 // Returns true if the program runs as the user that its image names. For a version from a state of
 // format 1, the user `root` means the image's user, and an empty user means the image's user only
@@ -64,18 +64,18 @@ bool ServicesPolicy::awaits_stray(Service& service) const {
   return false;
 }
 
-bool ServicesPolicy::lacks_needs(Service& service, const TaskSpec& task, Time now) {
+bool ServicesPolicy::awaits_prerequisites(Service& service, const TaskSpec& task, Time now) {
   const std::size_t launches_max =
       std::size_t{service.terms.instances} + service.canaries() + service.terms.update.at_once;
   if (task.private_network &&
-      !(address_pool(now).equip(service) && address_pool(now).has(launches_max))) {
+      !(address_pool(now).assign_addresses(service) && address_pool(now).has_free(launches_max))) {
     note_wait(service,
               {ConditionKind::NoAddresses, "the private network has too few free addresses"});
-    service.due = std::min(service.due, now + kAddressesReview);
+    service.due = std::min(service.due, now + kAddressCheckInterval);
     return true;
   }
   if (awaits_data(service, task, now) || awaits_paths(service, task, now)) return true;
-  const std::string other = addresses_->lacking(task);
+  const std::string other = addresses_->first_unresolved(task);
   if (other.empty()) return false;
   const Service* const used = state_.find(other);
   const bool is_up = used != nullptr && !used->removed;
@@ -89,9 +89,9 @@ bool ServicesPolicy::lacks_needs(Service& service, const TaskSpec& task, Time no
 OfferRequests::Need ServicesPolicy::fill_free_slots(Service& service, Time now) {
   if (now < service.backoff.until() || awaits_starts(service)) return {&service, 0};
   std::vector<InstanceSlot> slots = free_slots_of(service);
-  if (slots.empty() || lacks_needs(service, launched_version(service)->task, now) ||
+  if (slots.empty() || awaits_prerequisites(service, launched_version(service)->task, now) ||
       ((service.terms.job || service.stops_first()) && awaits_stray(service))) {
-    clear_misfits(service);
+    clear_unfit_reasons(service);
     return {&service, 0};
   }
   if (!service.asked) service.compares_from = now + OfferRequests::kPatience;
@@ -104,14 +104,14 @@ OfferRequests::Need ServicesPolicy::fill_free_slots(Service& service, Time now) 
   if (slots.size() < wanted && now < service.compares_from)
     service.compares_from = now + OfferRequests::kPatience;
   OfferRequests::Need need{&service, static_cast<std::uint32_t>(slots.size())};
-  need.avoided = offers_.avoided_by(service);
+  need.avoided = offers_.avoided_agent_count(service);
   if (need.missing == 0 || !host_->master_preempts()) return need;
   TaskSpec task = paths_->confined(service, version.task);
-  if (!task.container.data_of.empty()) {
-    const DataVolume& volume = *shared_volume(state_, task.container.data_of);
+  if (!task.container.data_owner.empty()) {
+    const DataVolume& volume = *shared_volume(state_, task.container.data_owner);
     task.constraints.push_back({"hostname", Constraint::Kind::Equals, false, volume.hostname});
   }
-  rooms_->add_free(need, task, need.missing, now);
+  demand_shapes_->add_unbound(need, task, need.missing, now);
   return need;
 }
 
@@ -176,14 +176,14 @@ void ServicesPolicy::launch(Service& service, const Version& version,
   instance.index = index;
   if (!task.container.data_folders.empty()) {
     instance.folders_volume = task.data.empty()
-                                  ? use_shared_volume(state_, task.container.data_of).id
+                                  ? use_shared_volume(state_, task.container.data_owner).id
                                   : volume_of(service, index)->id;
   }
   for (const auto& one : task.container.other_data)
     instance.other_volumes.push_back(use_shared_volume(state_, one.owner).id);
   paths_->note_launch(service, instance, now);
   instance.port_closed = checks_port_beside_health(version, instance, owner_.in_cluster);
-  addresses_->equip(task, instance);
+  addresses_->assign_peers(task, instance);
   note_launch(service, instance);
   std::optional<TaskSpec> checked;
   if (task.health.follows_image() && instance.checked) {
@@ -199,7 +199,7 @@ void ServicesPolicy::launch(Service& service, const Version& version,
   if (const auto* const group = std::get_if<Operation::LaunchGroup>(&operation.content)) {
     for (const Ref<TaskInfo>& member : group->tasks) instance.members.push_back(member->name);
   }
-  offers_.operate(placed.offer, std::move(operation));
+  offers_.add_operation(placed.offer, std::move(operation));
   if (service.has_bindings()) bind(service, instance);
   // The service must be looked at again, so that the new instance's health timeout starts to be
   // watched.

@@ -40,7 +40,7 @@ bool ServicesPolicy::on_prefetch_update(Service& service, const StatusUpdate& st
     if (ended.pulls || !ended.digest.empty()) note_pulled(service, ended);
     prefetch.images.pop_back();
   } else if ((status.state == TaskState::Failed || status.state == TaskState::Error) &&
-             !learn_from(service, ended, cause)) {
+             !adapt_launch(service, ended, cause)) {
     note_failed_pull(service, prefetch, ended, std::move(cause.text), now);
   }
   return true;
@@ -55,7 +55,7 @@ bool ServicesPolicy::launch_prefetch(Service& service, AgentId agent, Prefetch& 
   for (std::size_t i = 0; i < offers_.size(); ++i) {
     const Offer& offer = offers_.at(i);
     if (offer.agent != agent || offer.role.view() != version.task.role) continue;
-    const Resources taken = offers_.take_some(i, service, resources_of(version.task).scalars());
+    const Resources taken = offers_.take_up_to(i, service, resources_of(version.task).scalars());
     if (taken.empty()) continue;
     Instance& task = prefetch.task.emplace(new_instance(service, version, offer, now));
     task.task = Text(task.task.str() + ".pull");
@@ -63,8 +63,8 @@ bool ServicesPolicy::launch_prefetch(Service& service, AgentId agent, Prefetch& 
     // The task is described as a job, because it is expected to exit.
     const Service job{
         .name = service.name + ".pull", .terms = {.job = true}, .logins = service.logins};
-    offers_.operate(i, launch_of(version.task, task, taken,
-                                 host_->payloads({job, version.task, task, Addresses()})));
+    offers_.add_operation(i, launch_of(version.task, task, taken,
+                                       host_->payloads({job, version.task, task, Addresses()})));
     return true;
   }
   return false;
@@ -100,8 +100,8 @@ bool ServicesPolicy::advance_prefetches(Service& service, Time now, Calls& calls
     if (!prefetch.task) prefetch.since = std::max(prefetch.since, start);
     if (prefetch.task || now < start || launch_prefetch(service, agent, prefetch, now)) {
       service.due = std::min(service.due, prefetch.task ? prefetch.since + timeout : start);
-    } else if (now < prefetch.since + kPrefetchRoomWait) {
-      service.due = std::min(service.due, prefetch.since + kPrefetchRoomWait);
+    } else if (now < prefetch.since + kPrefetchOfferWait) {
+      service.due = std::min(service.due, prefetch.since + kPrefetchOfferWait);
       needs_offers = true;
     } else {
       service.pull_warning =

@@ -1,8 +1,8 @@
 // This file has what ServicesPolicy does about instances whose agents do not report.
 //
 // A new leader waits a long time for agents that do not reregister, and meanwhile reports nothing
-// about their tasks. So the policy marks an unconfirmed instance as unknown after kSilenceWatch. It
-// marks the instance as lost after the time in which a leader would have marked a silent agent
+// about their tasks. So the policy marks an unconfirmed instance as unknown after kConfirmTimeout.
+// It marks the instance as lost after the time in which a leader would have marked a silent agent
 // unreachable.
 //
 // For as long as the master expects an agent to reregister, a lost instance of a job is not
@@ -18,7 +18,7 @@ namespace meseta::services {
 
 namespace {
 
-constexpr Duration kSilenceWatch = seconds(10);
+constexpr Duration kConfirmTimeout = seconds(10);
 
 void add_claims(const Instance& instance, std::vector<Reconcile::Claim>& claims) {
   if (instance.members.empty()) claims.push_back({instance.task, instance.agent});
@@ -32,7 +32,7 @@ bool is_awaited(const Service& service, const Instance& instance) {
 
 // Removes the instances that the service was waiting for and whose agents have been unreachable for
 // longer than `absence`. Returns true if it removed any.
-bool give_up_absent(Service& service, Duration absence, Time now) {
+bool abandon_unreachable(Service& service, Duration absence, Time now) {
   if (service.has_slots()) return false;
   std::vector<Instance> given_up;
   std::erase_if(service.instances, [&](Instance& one) {
@@ -67,8 +67,8 @@ std::vector<Reconcile::Claim> ServicesPolicy::claims() const {
   return claims;
 }
 
-Time ServicesPolicy::watch_silence(Time now, Calls& calls) {
-  if (now < next_silence_watch_) return next_silence_watch_;
+Time ServicesPolicy::check_unconfirmed(Time now, Calls& calls) {
+  if (now < next_unconfirmed_check_) return next_unconfirmed_check_;
   // The wait is never shorter than the default timeout, because an agent can wait a minute before
   // it tries a new leader, however short the ping timeout is.
   const AgentTimeouts timeouts = host_->agent_timeouts();
@@ -76,12 +76,12 @@ Time ServicesPolicy::watch_silence(Time now, Calls& calls) {
   std::vector<Reconcile::Claim> questions;
   std::vector<Reconcile::Claim> lost;
   for (Service& service : state_.services) {
-    if (give_up_absent(service, timeouts.absence, now)) touch(service);
+    if (abandon_unreachable(service, timeouts.absence, now)) touch(service);
     for (Instance& instance : service.instances) {
       if (is_awaited(service, instance)) {
         add_claims(instance, questions);
       } else if (!instance.confirmed && !instance.is_lost()) {
-        if (now >= subscribed_at_ + kSilenceWatch && !std::exchange(instance.unknown, true))
+        if (now >= subscribed_at_ + kConfirmTimeout && !std::exchange(instance.unknown, true))
           touch(service);
         add_claims(instance, now < lost_at ? questions : lost);
       }
@@ -94,15 +94,15 @@ Time ServicesPolicy::watch_silence(Time now, Calls& calls) {
             .latest_state = TaskState::Unreachable},
            now, calls);
   }
-  next_silence_watch_ = questions.empty() && lost.empty() ? kTimeMax : now + kSilenceWatch;
+  next_unconfirmed_check_ = questions.empty() && lost.empty() ? kTimeMax : now + kConfirmTimeout;
   if (now < lost_at && !questions.empty())
-    next_silence_watch_ = std::min(next_silence_watch_, lost_at);
+    next_unconfirmed_check_ = std::min(next_unconfirmed_check_, lost_at);
   if (!questions.empty()) calls.reconcile(std::move(questions));
-  return next_silence_watch_;
+  return next_unconfirmed_check_;
 }
 
-void ServicesPolicy::watch_silence_soon(Time now) {
-  next_silence_watch_ = std::min(next_silence_watch_, now + kSilenceWatch);
+void ServicesPolicy::schedule_unconfirmed_check(Time now) {
+  next_unconfirmed_check_ = std::min(next_unconfirmed_check_, now + kConfirmTimeout);
 }
 
 }  // namespace meseta::services

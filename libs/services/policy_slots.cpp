@@ -23,22 +23,23 @@ namespace meseta::services {
 namespace {
 
 // How long a volume that must grow waits for an offer of the free disk on its agent.
-constexpr Duration kGrowthPatience = seconds(6);
+constexpr Duration kGrowthTimeout = seconds(6);
 // How often a waiting service is checked. It must be polled, because no event signals the end of a
 // wait for a volume or an agent.
-constexpr Duration kSlotReview = seconds(5);
+constexpr Duration kSlotCheckInterval = seconds(5);
 
 std::string forget_command(const Service& service, std::uint32_t index) {
   return "`meseta data forget " + service.name + " --index " + std::to_string(index) + "`";
 }
 
-std::string wait_for(const Service& service, const DataVolume& volume, const AgentRoster& agents) {
+std::string volume_wait_reason(const Service& service, const DataVolume& volume,
+                               const AgentRoster& agents) {
   const std::string name = "volume " + std::to_string(volume.index) + " on " + volume.hostname;
-  if (!volume.leftover.empty()) {
-    return name + ": " + volume.leftover + "; remove them there, then use " +
+  if (!volume.erase_failure.empty()) {
+    return name + ": " + volume.erase_failure + "; remove them there, then use " +
            forget_command(service, volume.index);
   }
-  const std::string absence = agents.absence(volume.agent);
+  const std::string absence = agents.absence_reason(volume.agent);
   const std::string why = volume.refusal.empty() ? (absence.empty() ? "" : ", which " + absence)
                                                  : ": " + volume.refusal;
   if (volume.phase == DataVolume::Phase::Ready) return "waits for its " + name + why;
@@ -49,7 +50,7 @@ std::string wait_for(const Service& service, const DataVolume& volume, const Age
 // Returns true if the previous instance of this slot is lost and may still be running. A service
 // with data does not need this check, because the offer of a volume proves that its previous
 // instance has ended.
-bool has_lost_one(const Service& service, const InstanceSlot& slot) {
+bool has_lost_instance(const Service& service, const InstanceSlot& slot) {
   return service.stops_first() && !service.has_data() &&
          std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
            return service.terms.everywhere ? one.agent == slot.agent : one.index == slot.index;
@@ -87,16 +88,17 @@ std::string host_of(Service& service, const InstanceSlot& slot) {
 
 // Returns a task that describes what an agent must have to take the first of the `unbound` slots.
 // For slot 0, this includes the needs of the services that share its volume.
-TaskSpec task_of_room(const State& state, const Service& service,
-                      const std::vector<InstanceSlot>& unbound) {
+TaskSpec task_for_unbound(const State& state, const Service& service,
+                          const std::vector<InstanceSlot>& unbound) {
   const TaskSpec& task = unbound.back().version->task;
   return unbound.front().index == 0 ? with_sharers(state, service, task) : task;
 }
 
-std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
-                    const AgentRoster& agents) {
+std::string slots_wait_reason(Service& service, const std::vector<InstanceSlot>& empty,
+                              const AgentRoster& agents) {
   for (const DataVolume& volume : service.volumes) {
-    if (volume.phase != DataVolume::Phase::Ready) return wait_for(service, volume, agents);
+    if (volume.phase != DataVolume::Phase::Ready)
+      return volume_wait_reason(service, volume, agents);
   }
   if (empty.empty()) return "";
   const std::string more =
@@ -105,8 +107,8 @@ std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
     return "waits for free capacity on " + agents.hostname(empty.front().agent) + more;
   }
   if (const Binding* const binding = binding_of(service, empty.front().index)) {
-    std::string absence = agents.absence(binding->agent);
-    if (has_lost_one(service, empty.front()))
+    std::string absence = agents.absence_reason(binding->agent);
+    if (has_lost_instance(service, empty.front()))
       absence = (absence.empty() ? "is unavailable" : absence) +
                 "; if it is lost or has rejoined as a new agent, see " +
                 forget_command(service, binding->index);
@@ -114,45 +116,45 @@ std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
            (absence.empty() ? "" : ", which " + absence) + more;
   }
   const DataVolume* const volume = volume_of(service, empty.front().index);
-  return volume == nullptr ? "" : wait_for(service, *volume, agents) + more;
+  return volume == nullptr ? "" : volume_wait_reason(service, *volume, agents) + more;
 }
 
 // Returns true if the service waits for something that only the offers of all agents can show: free
 // disk for a copy or for a growing volume, the agent that has a volume, or a copy that must be
 // deleted.
-bool looks_for_disks(const Service& service, const AgentRoster& agents) {
+bool needs_offer_scan(const Service& service, const AgentRoster& agents) {
   const auto is_due = [&](const DataVolume& copy) {
-    return copy.phase == DataVolume::Phase::Deleting && copy.leftover.empty() &&
-           (!copy.proven || agents.absence(copy.agent).empty());
+    return copy.phase == DataVolume::Phase::Deleting && copy.erase_failure.empty() &&
+           (!copy.confirmed || agents.absence_reason(copy.agent).empty());
   };
   return has_transfers(service) || std::ranges::any_of(service.copies, is_due) ||
          std::ranges::any_of(service.volumes,
-                             [](auto& one) { return one.small_since != kTimeMax; });
+                             [](auto& one) { return one.undersized_since != kTimeMax; });
 }
 
 }  // namespace
 
-bool ServicesPolicy::grows(Service& service, const InstanceSlot& slot, std::size_t offer,
-                           const Resources& volume, Time now) {
+bool ServicesPolicy::awaits_growth(Service& service, const InstanceSlot& slot, std::size_t offer,
+                                   const Resources& volume, Time now) {
   DataVolume& own = *volume_of(service, slot.index);
   const std::uint32_t wanted = slot.version->task.data.megabytes;
   if (own.megabytes >= wanted) own.growth_failure.clear();
-  if (own.megabytes < wanted && own.small_since == kTimeMax) {
-    own.small_since = now;
+  if (own.megabytes < wanted && own.undersized_since == kTimeMax) {
+    own.undersized_since = now;
     own.growth_failure.clear();
     // Revive offers, because the offer with the free disk may have been declined.
     service.asked = false;
   }
   if (own.megabytes < wanted && own.growth_failure.empty()) {
-    service.due = std::min(service.due, own.small_since + kGrowthPatience);
-    if (now < own.small_since + kGrowthPatience) {
+    service.due = std::min(service.due, own.undersized_since + kGrowthTimeout);
+    if (now < own.undersized_since + kGrowthTimeout) {
       data_->grow(service, own, {offer, volume}, wanted, offers_, now);
       return true;
     }
     own.growth_failure =
         own.hostname + " lacks free disk space; see `meseta data move " + service.name + "`";
   }
-  own.small_since = kTimeMax;
+  own.undersized_since = kTimeMax;
   return false;
 }
 
@@ -207,7 +209,7 @@ void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& u
   for (const InstanceSlot& slot : unbound) indexes.push_back(slot.index);
   if ((indexes.front() == 0 && is_shared(state_, service)) || paths_->starts_alone(service))
     indexes.resize(1);
-  data_->create(service, task_of_room(state_, service, unbound), indexes, offers_, now,
+  data_->create(service, task_for_unbound(state_, service, unbound), indexes, offers_, now,
                 host_->wall_time(now));
   std::erase_if(unbound,
                 [&](const auto& slot) { return volume_of(service, slot.index) != nullptr; });
@@ -216,12 +218,12 @@ void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& u
 std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
                                                      std::vector<InstanceSlot>& empty, Time now) {
   std::map<std::uint32_t, DataOffers::Offered> volumes;
-  if (service.has_data()) volumes = data_->tend(service, offers_, now);
+  if (service.has_data()) volumes = data_->reconcile_volumes(service, offers_, now);
   if (empty.empty()) return {};
   const auto offered = offers_by_host(service, offers_);
   // A task that the scheduler had dropped and is now killing has no slot, but it may still write to
   // the same folder as a new instance.
-  const auto is_given_up = [](const Instance& one) { return one.given_up(); };
+  const auto is_given_up = [](const Instance& one) { return one.is_abandoned(); };
   const bool is_blocked =
       ((service.has_data() || service.stops_first()) && awaits_stray(service)) ||
       (service.has_bindings() && std::ranges::any_of(service.instances, is_given_up));
@@ -232,15 +234,16 @@ std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
     const bool launches = launched_version(service) != nullptr;
     const bool is_awaited = !agent.valid() && service.has_data() && is_shared(state_, service);
     const TaskSpec& task = slot.version->task;
-    if ((is_awaited ? awaits_paths(service, task, now) : lacks_needs(service, task, now)) ||
+    if ((is_awaited ? awaits_paths(service, task, now)
+                    : awaits_prerequisites(service, task, now)) ||
         now < retry_time(service, agent))
       return true;
     if (const auto found = volumes.find(slot.index); found != volumes.end()) {
       const auto& [offer, volume] = found->second;
-      return !launches || (!grows(service, slot, offer, volume, now) &&
+      return !launches || (!awaits_growth(service, slot, offer, volume, now) &&
                            take_slot(service, slot, offer, volume, now));
     }
-    if (is_blocked || has_lost_one(service, slot)) return false;
+    if (is_blocked || has_lost_instance(service, slot)) return false;
     if (!agent.valid()) unbound.push_back(slot);
     const auto [first, last] = offered.equal_range(host_of(service, slot));
     return agent.valid() && std::any_of(first, last, [&](const auto& one) {
@@ -270,13 +273,13 @@ OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
                                  service.has_data() && is_shared(state_, service);
   if (only_makes_volume) empty = {{.index = 0, .version = &service.target}};
   const std::vector<InstanceSlot> unbound = take_slots(service, empty, now);
-  offers_.keep(service, [&](AgentId agent) {
+  offers_.hold_kept_offers(service, [&](AgentId agent) {
     const std::vector<InstanceSlot> waiting = empty_slots(service, agents);
     return std::any_of(waiting.begin(), waiting.end(),
                        [&](const InstanceSlot& slot) { return agent_of(service, slot) == agent; });
   });
-  empty.empty() ? clear_misfits(service) : sum_up_misfits(service);
-  const std::string wait = wait_of(service, empty, *agents_);
+  empty.empty() ? clear_unfit_reasons(service) : summarize_unfit_reasons(service);
+  const std::string wait = slots_wait_reason(service, empty, *agents_);
   // If a reason for waiting was already recorded, that reason is why the slots are empty, so no
   // second reason is added.
   if (!wait.empty() && service.waits.empty())
@@ -284,21 +287,23 @@ OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
               {service.terms.everywhere ? ConditionKind::AgentRoom : ConditionKind::Volume, wait});
 
   OfferRequests::Need need{&service, static_cast<std::uint32_t>(empty.size())};
-  const bool searches = service.terms.everywhere && !service.removed && !agents_->told();
-  const bool looks = looks_for_disks(service, *agents_);
+  const bool searches = service.terms.everywhere && !service.removed && !agents_->has_agent_list();
+  const bool looks = needs_offer_scan(service, *agents_);
   if (wait.empty() && empty.empty() && !searches && !looks) return need;
-  need.whole = {service.target.task.role};
-  if (service.stable && !service.has_data()) need.whole.push_back(service.stable->task.role);
-  service.due = std::min(service.due, now + kSlotReview);
+  need.all_offer_roles = {service.target.task.role};
+  if (service.stable && !service.has_data())
+    need.all_offer_roles.push_back(service.stable->task.role);
+  service.due = std::min(service.due, now + kSlotCheckInterval);
   if (!host_->master_preempts()) return need;
   if (service.unplaced == 0) service.compares_from = now + OfferRequests::kPatience;
-  rooms_->add_slots(need, empty);
-  need.unseen += looks ? 1 : 0;
-  need.reviews = need.reviews || looks;
+  demand_shapes_->add_slots(need, empty);
+  need.scan_needs += looks ? 1 : 0;
+  need.rescans = need.rescans || looks;
   if (!unbound.empty()) {
     const bool is_first_alone = unbound.front().index == 0 && is_shared(state_, service);
-    rooms_->add_free(need, paths_->confined(service, task_of_room(state_, service, unbound)),
-                     is_first_alone ? 1 : static_cast<std::uint32_t>(unbound.size()), now);
+    demand_shapes_->add_unbound(
+        need, paths_->confined(service, task_for_unbound(state_, service, unbound)),
+        is_first_alone ? 1 : static_cast<std::uint32_t>(unbound.size()), now);
   }
   return need;
 }

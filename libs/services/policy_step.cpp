@@ -36,9 +36,9 @@ namespace {
 
 // The interval at which a kill is sent again, because the master does not repeat a kill that was
 // lost.
-constexpr Duration kKillRepeat = seconds(30);
-constexpr Duration kFollowersCheck = seconds(1);
-constexpr Duration kRulesReview = seconds(5);
+constexpr Duration kKillRetryInterval = seconds(30);
+constexpr Duration kFollowersInterval = seconds(1);
+constexpr Duration kRulesCheckInterval = seconds(5);
 constexpr Duration kClockJumpMin = milliseconds(100);
 
 // Sends the kills that are due, and returns when the next kill must be repeated. The main program
@@ -54,7 +54,7 @@ Time send_kills(Service& service, Time now, Calls& calls) {
       } else {
         for (const Text& member : members) calls.kill(member, instance.agent);
       }
-      instance.kill_at = now + kKillRepeat;
+      instance.kill_at = now + kKillRetryInterval;
     }
     next = std::min(next, instance.kill_at);
   }
@@ -88,13 +88,14 @@ Time watch_stall(Service& service, Time now) {
 // failed.
 bool fail_update_without_agent(Service& service, Time now) {
   if (!service.progress.stalled || service.terms.everywhere ||
-      !has_misfit(service, Misfit::Kind::Ability) || launched_version(service) != &service.target ||
+      !has_unfit_reason(service, UnfitReason::Kind::Ability) ||
+      launched_version(service) != &service.target ||
       service.stable->number == service.target.number ||
       std::ranges::count_if(service.instances, &Instance::live) >= service.terms.instances)
     return false;
   service.failures = std::max(service.failures + 1, service.terms.update.failures_max) - 1;
   note_failure(service, service.target.number, "no agent can take it: " + service.obstacle, now);
-  clear_misfits(service);
+  clear_unfit_reasons(service);
   return true;
 }
 
@@ -106,7 +107,9 @@ bool awaits_listings(const Service& service) {
 // Returns true if the service waits for the listings to be updated, for other services that need it
 // to stop first, or for an unknown instance to end.
 bool waits_for_others(const Service& service) {
-  const auto leaves = [](const Instance& one) { return one.departure.reason == StopReason::Drain; };
+  const auto leaves = [](const Instance& one) {
+    return one.stop_request.reason == StopReason::Drain;
+  };
   return awaits_listings(service) || (service.removed && !service.instances.empty()) ||
          has_condition(service.waits, ConditionKind::UnknownInstance) ||
          (service.has_slots() &&
@@ -136,7 +139,7 @@ std::vector<Service*> ServicesPolicy::due_services(Time now) {
   if (std::exchange(state_.edited, false)) {
     AddressPool& pool = address_pool(now);
     pool.mark(state_);  // The change may have adopted instances that already have addresses.
-    for (Service& service : state_.services) static_cast<void>(pool.equip(service));
+    for (Service& service : state_.services) static_cast<void>(pool.assign_addresses(service));
     addresses_->rebuild(state_);
     touch_all();
   }
@@ -152,10 +155,10 @@ std::vector<Service*> ServicesPolicy::due_services(Time now) {
     if (service.due <= now) publish(service);
     if (service.due <= now && rules_) rules_->recount(service);
   }
-  agents_->watch(searches, now);
-  const std::set<std::string> keepers = offers_.keepers();
+  agents_->set_collecting(searches, now);
+  const std::set<std::string> keepers = offers_.services_with_kept();
   for (Service& service : state_.services) {
-    if (service.watchful || service.due <= now || keepers.contains(service.name))
+    if (service.runs_every_step || service.due <= now || keepers.contains(service.name))
       due.push_back(&service);
   }
   const auto rank = [](const Service* one) {
@@ -174,20 +177,21 @@ void ServicesPolicy::publish(const Service& service) {
 // Declares the services to the master if they have changed. A master that does not preempt is told
 // only about services that need something from it: services with `at_least`, and services whose
 // released resources it must keep for them.
-void ServicesPolicy::declare(Calls& calls) {
+void ServicesPolicy::declare_services(Calls& calls) {
   if (!std::exchange(declaration_due_, false) || !owner_.in_cluster) return;
   std::vector<DeclaredService> all;
   for (const Service& service : state_.services) {
     const Terms& terms = service.terms;
     if (terms.job || service.removed) continue;
-    DeclaredService made{.name = Text(service.name),
-                         .at_least = terms.at_least,
-                         .keeps_room = service.has_slots() || service.stops_first()};
-    if (host_->master_preempts() && !terms.everywhere) made.instances = terms.instances;
-    if (host_->master_preempts() || made.at_least > 0 || made.keeps_room)
-      all.push_back(std::move(made));
+    DeclaredService declared{.name = Text(service.name),
+                             .at_least = terms.at_least,
+                             .keeps_room = service.has_slots() || service.stops_first()};
+    if (host_->master_preempts() && !terms.everywhere) declared.instances = terms.instances;
+    if (host_->master_preempts() || declared.at_least > 0 || declared.keeps_room)
+      all.push_back(std::move(declared));
   }
-  ends_drains_ = std::any_of(all.begin(), all.end(), [](auto& one) { return one.at_least > 0; });
+  enforces_drains_ =
+      std::any_of(all.begin(), all.end(), [](auto& one) { return one.at_least > 0; });
   if (std::exchange(declared_, all) != all) calls.declare({std::move(all)});
 }
 
@@ -198,8 +202,8 @@ void ServicesPolicy::kill_unwanted_strays(Calls& calls) {
 }
 
 OfferRequests::Need ServicesPolicy::use_offers(Service& service, Time now, Calls& calls) {
-  offers_.require(offers_.size() == 0 ? std::vector<OfferPool::Prerequisite>()
-                                      : prerequisites_of(state_, service));
+  offers_.set_prerequisites(offers_.size() == 0 ? std::vector<OfferPool::Prerequisite>()
+                                                : prerequisites_of(state_, service));
   if (has_transfers(service)) confine_move(service, now);
   if (has_transfers(service) && mover_->advance(state_, service, *data_, offers_, now)) {
     for (Service& one : state_.services) {
@@ -209,25 +213,25 @@ OfferRequests::Need ServicesPolicy::use_offers(Service& service, Time now, Calls
   OfferRequests::Need need =
       service.has_slots() ? fill_slots(service, now) : fill_free_slots(service, now);
   if (!service.has_slots() && service.stops_first())
-    offers_.keep(service, [&](AgentId) { return launchable(service) > 0; });
+    offers_.hold_kept_offers(service, [&](AgentId) { return launchable(service) > 0; });
   if (advance_prefetches(service, now, calls)) {
-    need.whole.push_back(service.target.task.role);
-    ++need.unseen;
+    need.all_offer_roles.push_back(service.target.task.role);
+    ++need.scan_needs;
   }
   return need;
 }
 
 Time ServicesPolicy::step(Time now, Calls& calls) {
   declaration_due_ = declaration_due_ || state_.edited;
-  declare(calls);
+  declare_services(calls);
   if (state_.held) return step_while_held(now, calls);
   for (const auto& [task, status] : std::exchange(deferred_, {})) update(status, now, calls);
   close_gaps();
-  Time next = watch_silence(now, calls);
+  Time next = check_unconfirmed(now, calls);
   close_gaps();
   needed_by_ = needed_by_stopping(state_);
   if (owner_.in_cluster) offers_.set_horizon(host_->wall_time(now) + AgentRoster::kMaintenanceLead);
-  offers_.avoid(failing_agents(state_));
+  offers_.set_failing_agents(failing_agents(state_));
   std::vector<OfferRequests::Need> needs;
   bool needs_new_ones = false;
   for (Service* const due : due_services(now)) {
@@ -239,30 +243,30 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
     if (now < service.backoff.until()) service.due = std::min(service.due, service.backoff.until());
     OfferRequests::Need need = use_offers(service, now, calls);
     if (rules_) rules_->recount(service);
-    const bool asks = need.missing > 0 || !need.whole.empty();
+    const bool asks = need.missing > 0 || !need.all_offer_roles.empty();
     // The placement rules depend on the tasks of other frameworks, and no event reports those. So a
     // waiting service is checked regularly.
-    if (asks && rules_) service.due = std::min(service.due, now + kRulesReview);
+    if (asks && rules_) service.due = std::min(service.due, now + kRulesCheckInterval);
     const bool more =
         std::exchange(service.unplaced, need.missing) < need.missing && service.has_slots();
     needs_new_ones = (!std::exchange(service.asked, asks) && asks) || more || needs_new_ones;
     if (asks) needs.push_back(std::move(need));
-    review_findings(service, now);
-    service.due = std::min({service.due, watch_stall(service, now), paths_->next_look(service)});
+    update_findings(service, now);
+    service.due = std::min({service.due, watch_stall(service, now), paths_->next_check(service)});
     if (fail_update_without_agent(service, now)) service.due = now;
-    service.watchful =
+    service.runs_every_step =
         asks || service.stage == Service::Stage::Waiting || waits_for_others(service);
     publish(service);
   }
   kill_unwanted_strays(calls);
-  agents_->release(state_, calls);
+  agents_->accept_inverse_offers(state_, calls);
   for (const Service& service : state_.services) next = std::min(next, service.due);
   // Suppress offers before answering them, so that the declined resources are not offered again.
   if (needs.empty()) calls.suppress();
   const bool used = offers_.has_copies();
   next = std::min(next, offers_.answer(calls, now));
   const bool revives = host_->master_preempts()
-                           ? requests_.ask_for_room(state_.roles(), needs, used, now, calls)
+                           ? requests_.ask_with_preemption(state_.roles(), needs, used, now, calls)
                            : requests_.ask(needs, used, now, calls);
   const bool suits_others = std::exchange(revival_due_, false) && !needs.empty();
   if (revives || needs_new_ones || suits_others) calls.revive();
@@ -274,7 +278,7 @@ std::optional<Condition> ServicesPolicy::missing_ability(const Service& service,
   if (auto missing = find_missing_ability(service, cluster);
       missing || !service.has_slots() || service.removed)
     return missing;
-  return find_unable_home(service, cluster, [&](AgentId agent) {
+  return find_unfit_bound_agent(service, cluster, [&](AgentId agent) {
     return agents_->may_match(agent, service.target.task.constraints);
   });
 }
@@ -288,22 +292,22 @@ bool ServicesPolicy::update_awaits_abilities(const Service& service) const {
                              : missing_ability(service, *cluster).has_value();
 }
 
-void ServicesPolicy::review_findings(Service& service, Time now) const {
+void ServicesPolicy::update_findings(Service& service, Time now) const {
   std::vector<Condition>& all = service.findings;
   all.clear();
   if (const ClusterAbilities* const cluster = host_->abilities()) {
-    all = review_limits(service, *cluster);
+    all = find_unenforced_limits(service, *cluster);
     if (auto unchecked = find_unchecked_image(service)) all.push_back(*std::move(unchecked));
     if (auto missing = missing_ability(service, *cluster))
       all.insert(all.begin(), *std::move(missing));
   }
   if (const auto* const quotas = host_->quota_limits()) {
-    if (auto exceeded = why_limit_stops(service, *quotas, host_->owner()))
+    if (auto exceeded = find_blocking_limit(service, *quotas, host_->owner()))
       all.push_back(*std::move(exceeded));
-    watch_limits(service, *quotas, host_->owner(), now);
+    update_limits_wait(service, *quotas, host_->owner(), now);
   }
   if (host_->abilities() != nullptr) {
-    if (auto unoffered = watch_offers(service, now)) all.push_back(*std::move(unoffered));
+    if (auto unoffered = check_missing_offers(service, now)) all.push_back(*std::move(unoffered));
   }
   for (const std::string& warning : service.terms.warnings) {
     if (!service.removed) all.push_back({.kind = ConditionKind::MayNotWork, .what = warning});
@@ -317,13 +321,13 @@ void ServicesPolicy::review_findings(Service& service, Time now) const {
 
 Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
   if (service.terms.job) record_run(service, host_->wall_time(now));
-  const Time noticed = review_path_home(service, now);
+  const Time noticed = update_path_home(service, now);
   if (service.stage == Service::Stage::Waiting && state_.awaited_by(service) == nullptr &&
       !update_awaits_abilities(service) && !update_awaits_paths(service, now)) {
     service.stage = Service::Stage::Rolling;
   }
   const Service::Stage before = service.stage;
-  const Time judged = review_failures(service, now);
+  const Time judged = update_suspects(service, now);
   const Time next = service.terms.job ? advance_runs(service, now) : advance_service(service, now);
   const Time repeat = send_kills(service, now, calls);
   note_outcome_event(service, host_->wall_time(now));
@@ -336,7 +340,7 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
 // jobs that follow this job are still working on the results of the previous run.
 Time ServicesPolicy::advance_runs(Service& job, Time now) {
   const Time wall = host_->wall_time(now);
-  const Time late = ends_drains_ ? mark_departures(job, {*agents_, wall, true}) : kTimeMax;
+  const Time late = enforces_drains_ ? update_stop_requests(job, {*agents_, wall, true}) : kTimeMax;
   const Time reconciled = reconcile(job, {.now = now});
   const bool rests = job.stage == Service::Stage::Done || job.stage == Service::Stage::Stopped;
   if (rests && !job.removed && next_run(job) <= wall) {
@@ -345,7 +349,7 @@ Time ServicesPolicy::advance_runs(Service& job, Time now) {
       note_wait(job,
                 {ConditionKind::NextRun, "its next run waits until " + busy->name + " has ended"});
       miss_earlier_runs(job, wall, busy->name + " had not ended");
-      return now + kFollowersCheck;
+      return now + kFollowersInterval;
     }
     for (Service* const follower : followers) {
       follower->aim_at(follower->target);
@@ -360,7 +364,7 @@ Time ServicesPolicy::advance_runs(Service& job, Time now) {
 
 Publication ServicesPolicy::publication_of(Service& service, Time now, Time& next) {
   if (!awaits_listings(service)) return host_->publication();
-  if (const auto [user, until] = addresses_->laggard(state_, service, now); !user.empty()) {
+  if (const auto [user, until] = addresses_->find_stale_user(state_, service, now); !user.empty()) {
     note_wait(service,
               {ConditionKind::Publication, "waits until " + user + " has the new addresses"});
     next = std::min(next, until);
@@ -376,20 +380,20 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
     note_wait(service, {ConditionKind::StopOrder, "stops after " + user->second});
     return kTimeMax;
   }
-  if (service.stops_first() || !service.bindings.empty()) review_bindings(service);
-  StopFacts facts{.agents = *agents_, .wall = wall, .ends_drains = ends_drains_};
-  Time next = addresses_->follow(service, *host_, now, facts.stale);
-  if (const Time change = mark_departures(service, facts); change != kTimeMax)
+  if (service.stops_first() || !service.bindings.empty()) reconcile_bindings(service);
+  StopFacts facts{.agents = *agents_, .wall = wall, .enforces_drains = enforces_drains_};
+  Time next = addresses_->refresh_instances(service, *host_, now, facts.stale);
+  if (const Time change = update_stop_requests(service, facts); change != kTimeMax)
     next = std::min(next, now + std::min(change - wall, days(1)));
   const Publication publication = publication_of(service, now, next);
   for (const std::string& name : owners_of(service.target.task)) {
     const Service* const owner = state_.find(name);
-    if (owner != nullptr && has_transfers(*owner)) next = std::min(next, now + kFollowersCheck);
+    if (owner != nullptr && has_transfers(*owner)) next = std::min(next, now + kFollowersInterval);
   }
   if (const Service* const owner = paused_owner(state_, service)) {
     note_wait(service, {ConditionKind::Transfer,
                         "waits while the data of " + owner->name + " is being copied"});
-    return std::min({next, stop_all(service, publication, now), now + kFollowersCheck});
+    return std::min({next, stop_all(service, publication, now), now + kFollowersInterval});
   }
   if (service.terms.everywhere && now < agents_->complete_at() && !service.removed) {
     note_wait(service, {ConditionKind::AgentSearch, "looks for agents"});
@@ -397,7 +401,7 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
   }
   const auto agents =
       service.terms.everywhere ? agents_->matching(service, now) : std::vector<AgentId>();
-  Surroundings around{
+  ReconcileInputs around{
       .now = now, .publication = publication, .agents = agents, .may_move = owner_.in_cluster};
   if (service.has_slots()) around.in_use = agents_with_users(state_, service);
   return std::min(next, reconcile(service, around));

@@ -27,9 +27,9 @@ struct Condition {
   std::string subject = {};
 };
 
-// A Misfit is the reason why an instance could not be placed on an agent or in a place, such as a
-// zone.
-struct Misfit {
+// A UnfitReason is the reason why an instance could not be placed on an agent or in a place, such
+// as a zone.
+struct UnfitReason {
   enum class Kind : std::uint8_t { Rule, Resources, FullPlace, Maintenance, Ability };
 
   Kind kind = Kind::Rule;
@@ -71,7 +71,7 @@ struct Vacancy {
   bool updated = false;  // True if an update has stopped the instance on this agent.
   // True if the agent is skipped, so that neither updates nor dependent services wait for its
   // instance.
-  bool passed = false;
+  bool skipped = false;
 };
 
 struct Progress {

@@ -21,7 +21,8 @@ bool keeps_stable(const Service& service) {
 
 const Version* launched_version(const Service& service) {
   if (service.adopted) return nullptr;
-  if (keeps_stable(service) || (service.repairs && service.canaries() > 0)) return &*service.stable;
+  if (keeps_stable(service) || (service.repairs_stable && service.canaries() > 0))
+    return &*service.stable;
   return service.stage == Service::Stage::Waiting ? nullptr : &service.target;
 }
 
@@ -43,13 +44,14 @@ bool is_acceptable(const Service& service, const Instance& instance) {
 
 std::uint32_t launchable(const Service& service) {
   if (launched_version(service) == nullptr) return 0;
-  const std::int64_t missing = missing_of(service, service.canaries() > 0 && !service.repairs);
-  std::int64_t room = service.terms.instances + service.canaries() +
-                      (service.stops_first() ? 0 : service.terms.update.at_once);
+  const std::int64_t missing =
+      missing_of(service, service.canaries() > 0 && !service.repairs_stable);
+  std::int64_t allowance = service.terms.instances + service.canaries() +
+                           (service.stops_first() ? 0 : service.terms.update.at_once);
   for (const Instance& instance : service.instances) {
-    if (!instance.is_lost()) --room;
+    if (!instance.is_lost()) --allowance;
   }
-  return static_cast<std::uint32_t>(std::max<std::int64_t>(std::min(missing, room), 0));
+  return static_cast<std::uint32_t>(std::max<std::int64_t>(std::min(missing, allowance), 0));
 }
 
 bool is_complete(const Service& service) {
@@ -58,9 +60,9 @@ bool is_complete(const Service& service) {
   std::uint32_t canaries = 0;
   for (const Instance& instance : service.instances) {
     if (instance.is_lost()) continue;
-    if (!is_acceptable(service, instance) || !instance.reliable() || instance.draining)
+    if (!is_acceptable(service, instance) || !instance.is_reliable() || instance.draining)
       return false;
-    if (instance.departure.is_urgent() || instance.stale_since != kTimeMax) return false;
+    if (instance.stop_request.is_urgent() || instance.stale_since != kTimeMax) return false;
     if (is_canary(service, instance)) ++canaries;
     ++good;
   }

@@ -68,7 +68,7 @@ std::optional<std::string> update_job(Service& job, const ServiceSpec& spec,
   if (changed) job.target = {++job.versions, spec.task, image};
   if (is_new) {
     job.stage = Service::Stage::Done;
-    job.job.unrun = true;
+    job.job.awaits_first_run = true;
   }
   if (!changed && before == spec.terms && followed == follows) return std::nullopt;
   if (follows) return following_text(job);
@@ -79,7 +79,7 @@ std::optional<std::string> update_job(Service& job, const ServiceSpec& spec,
 
 // Returns a warning if the service runs in Docker and `next` adds sidecars or steps, because Docker
 // cannot run task groups.
-std::string docker_text(const Service& service, const TaskSpec& next) {
+std::string docker_warning(const Service& service, const TaskSpec& next) {
   if (!next.is_group() || service.target.task.is_group() ||
       std::ranges::none_of(service.instances, &Instance::docker))
     return "";
@@ -89,7 +89,7 @@ std::string docker_text(const Service& service, const TaskSpec& next) {
 
 // Describes the changed settings that affect instances which are already running, so that `meseta
 // up` can report them.
-std::string terms_text(const Terms& before, const Terms& after) {
+std::string settings_change_text(const Terms& before, const Terms& after) {
   std::string text;
   if (before.may_finish != after.may_finish)
     text += after.may_finish ? "; finishes when it exits with 0" : "; restarts after each exit";
@@ -114,7 +114,7 @@ std::optional<std::string> update_service(Service& service, const ServiceSpec& s
   if (is_new || repaired || service.adopted || service.target.task != spec.task) {
     const std::string changes = changes_text(service.target.task, spec.task) +
                                 count_text(before.instances, service.terms.instances) +
-                                terms_text(before, service.terms);
+                                settings_change_text(before, service.terms);
     if (is_new || before.everywhere) service.instances_before.reset();
     if (!is_new && !before.everywhere && before.instances != service.terms.instances)
       service.instances_before = service.instances_before.value_or(before.instances);
@@ -146,7 +146,7 @@ std::optional<std::string> update_service(Service& service, const ServiceSpec& s
   }
   if (runs_again) return "runs again";
   if (before == service.terms) return std::nullopt;
-  return "changed" + terms_text(before, service.terms);
+  return "changed" + settings_change_text(before, service.terms);
 }
 
 // Clears the stable version, so that the version that ran before `meseta down` is not launched in
@@ -194,7 +194,7 @@ Result<Updated> update_to(State& state, const ServiceSpec& spec, const ChangeFac
   service->removed = false;
   const auto logins = update_logins(*service, spec.logins);
   TRY(logins);
-  std::string notes = (logins->empty() ? "" : "; " + *logins) + docker_text(*service, spec.task);
+  std::string notes = (logins->empty() ? "" : "; " + *logins) + docker_warning(*service, spec.task);
   const std::uint32_t versions = service->versions;
   SensitiveParts marked = service->target.task.sensitive;
   const ImageChoice image = image_for(*service, spec.task, facts);

@@ -102,8 +102,8 @@ struct TaskSpec {
               self.containerizer, self.environment, self.files, self.uris, self.ports, self.volumes,
               self.health, self.constraints, self.spread, self.spread_max, self.stop_grace,
               self.run_time_max, self.simulated);
-    visit_later(v, self.data, self.uses, self.templates, self.sidecars, self.before, self.priority,
-                self.arguments);
+    visit_for_namespaces(v, self.data, self.uses, self.templates, self.sidecars, self.before,
+                         self.priority, self.arguments);
     visit_for_network(v, self.private_network, self.private_ports, self.container);
     visit_for_teams(v, self.sensitive);
   }
@@ -134,7 +134,7 @@ struct UpdateTerms {
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.at_once, self.unavailable, self.failures_max, self.rolls_back,
               self.healthy_for, self.drain, self.timeout);
-    visit_later(v, self.canary);
+    visit_for_namespaces(v, self.canary);
     visit_for_availability(v, self.order);
   }
 };
@@ -164,7 +164,7 @@ struct Terms {
   // Further names of the service in the private network.
   std::vector<std::string> aliases;
   // The other namespaces that may reach this service in the private network, sorted.
-  std::vector<std::string> allowed;
+  std::vector<std::string> allowed_namespaces;
   std::vector<PublishedPort> published;
   // The networks that the service joins, ordered by name. If empty, the service is in the default
   // network of its namespace.
@@ -181,18 +181,18 @@ struct Terms {
   // The names of this service that still need the consent of an allowed namespace, each as
   // `NAMESPACE/NAME`. Instances in NAMESPACE see NAME only if they list this service's namespace in
   // `calls`. The master sets this field. See network/name_consent.hpp.
-  std::vector<std::string> unagreed = {};
+  std::vector<std::string> pending_consent = {};
 
   friend bool operator==(const Terms&, const Terms&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.job, self.instances, self.depends_on, self.update, self.backoff,
               self.backoff_max, self.schedule, self.retries);
-    visit_later(v, self.everywhere, self.at_once, self.time_zone, self.zone_rule);
+    visit_for_namespaces(v, self.everywhere, self.at_once, self.time_zone, self.zone_rule);
     visit_for_availability(v, self.at_least);
-    visit_for_network(v, self.aliases, self.allowed, self.published);
+    visit_for_network(v, self.aliases, self.allowed_namespaces, self.published);
     visit_for_compose(v, self.networks, self.may_finish, self.only_started, self.warnings);
-    visit_for_teams(v, self.calls, self.unagreed);
+    visit_for_teams(v, self.calls, self.pending_consent);
   }
 };
 
@@ -220,7 +220,7 @@ struct Project {
   // namespace.
   bool names_namespace = false;
   // A hash of the Compose file that ignores image tags, image digests and the values of variables.
-  std::string outline;
+  std::string outline_hash;
   std::string file;  // The name of the Compose file, without its folder.
 
   [[nodiscard]] bool empty() const { return name.empty(); }
@@ -228,7 +228,7 @@ struct Project {
   friend bool operator==(const Project&, const Project&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
-    visit_all(v, self.name, self.from_folder, self.names_namespace, self.outline, self.file);
+    visit_all(v, self.name, self.from_folder, self.names_namespace, self.outline_hash, self.file);
   }
 };
 
@@ -300,7 +300,7 @@ struct Stack {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.services, self.listings);
-    visit_later(v, self.space);
+    visit_for_namespaces(v, self.space);
     visit_for_identity(v, self.project, self.left_out, self.takes_over, self.earlier_space);
   }
 };

@@ -27,7 +27,7 @@ bool serves_while_stuck(const Service& service) {
 
 // Returns the time of the change that created the service's target version, or 0 if that time is
 // unknown.
-Time asked_at(const Service& service) {
+Time target_created_at(const Service& service) {
   for (const PastVersion& past : service.history) {
     if (past.version.number == service.target.number) return past.at;
   }
@@ -78,7 +78,7 @@ void Service::aim_at(Version version) {
   lost_run = {};
   backoff = {};
   asked = false;
-  misfits.clear();
+  unfit_reasons.clear();
   suspects = {.agents = std::move(suspects.agents)};
   adopted = false;
   progress.stalled_since = kTimeMax;
@@ -122,7 +122,7 @@ Service* State::find(std::string_view name) {
 
 // A service with data that a template names is not included, because its addresses stay the same
 // after a restart. So services with data may name each other in their templates.
-std::vector<std::string> State::used_by(const TaskSpec& task) const {
+std::vector<std::string> State::services_used_by(const TaskSpec& task) const {
   std::vector<std::string> names = task.uses;
   for (const Template& one : task.templates) {
     if (!one.signal.empty()) continue;
@@ -144,14 +144,14 @@ const Service* State::awaited_by(const Service& service) const {
     // New versions that were deployed together may need each other, so they wait for a stuck
     // update. A service that was deployed later, or a recurring job, uses the version that is
     // running.
-    const bool is_apart = recurs(service) || asked_at(service) > asked_at(*other);
+    const bool is_apart = recurs(service) || target_created_at(service) > target_created_at(*other);
     if (is_apart && serves_while_stuck(*other)) continue;
     if (recurs(service) && !other->terms.job && other->stage == Service::Stage::Waiting &&
         other->stable)
       continue;
-    if (other->stage != Service::Stage::Done || other->job.unrun) return other;
+    if (other->stage != Service::Stage::Done || other->job.awaits_first_run) return other;
   }
-  for (const std::string& name : used_by(service.target.task)) {
+  for (const std::string& name : services_used_by(service.target.task)) {
     const Service* const other = find(name);
     if (other == nullptr || other->removed || other->adopted) continue;
     const bool changes = other->stage == Service::Stage::Rolling && other->canaries() == 0 &&

@@ -156,20 +156,20 @@ struct Service {
   JobRecord job;
   // True if the service has a canary, and the next launch is for a missing instance of the stable
   // version instead of the canary.
-  bool repairs = false;
+  bool repairs_stable = false;
   std::uint32_t unplaced = 0;  // The number of instances that are waiting for offers.
   // What the service is waiting for, other than free capacity. The service is not complete while
   // this list has any item.
   std::vector<Condition> waits;
   // For each agent or place, the reason why it could not take an instance. `obstacle` is a summary
   // of this map.
-  std::map<std::string, Misfit> misfits;
+  std::map<std::string, UnfitReason> unfit_reasons;
   // The time at which the policy must handle this service again. Earlier steps skip the service
-  // unless `watchful` is true.
+  // unless `runs_every_step` is true.
   Time due{INT64_MIN};
   // True if every step must handle this service, because it waits for offers, listings or other
   // services.
-  bool watchful = false;
+  bool runs_every_step = false;
   std::uint64_t revision = 0;  // A number that changes whenever the service may have changed.
   Suspects suspects;
   // The agents to which the instances are tied, ordered by index. See binding.hpp.
@@ -209,7 +209,7 @@ struct Service {
   std::map<std::string, Time> notices = {};
   // The user that a task runs as if it names no user. The policy copies it from Owner::user. This
   // field is not stored.
-  std::string usual_user = {};
+  std::string default_user = {};
   // The conditions that follow from the agents' abilities and the quotas. See
   // abilities/cluster_findings.hpp. This field is not stored.
   std::vector<Condition> findings = {};
@@ -248,7 +248,7 @@ struct Service {
     visit_all(v, self.name, self.terms, self.target, self.stable, self.previous, self.versions,
               self.stage, self.removed, self.failures, self.undone, self.failure, self.scheduled,
               self.instances);
-    visit_later(v, self.promoted, self.history, self.volumes, self.job);
+    visit_for_namespaces(v, self.promoted, self.history, self.volumes, self.job);
     visit_for_availability(v, self.bindings, self.scaled, self.instances_before, self.adopted);
     visit_for_network(v, self.address, self.index_addresses);
     visit_for_copies(v, self.transfers, self.copies, self.journal);
@@ -331,7 +331,7 @@ struct State {
   [[nodiscard]] const Service* find(std::string_view name) const;
   // Returns the names of the services whose addresses the task needs in order to start. Some of
   // these services may not exist.
-  [[nodiscard]] std::vector<std::string> used_by(const TaskSpec& task) const;
+  [[nodiscard]] std::vector<std::string> services_used_by(const TaskSpec& task) const;
   // Returns the first dependency that `service` must still wait for, or null.
   [[nodiscard]] const Service* awaited_by(const Service& service) const;
   // Returns the sorted roles that the framework needs for its tasks and volumes.
@@ -345,7 +345,7 @@ struct State {
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.services, self.listings, self.launches);
     v.since(kFactsEncoding, "", self.origins);
-    visit_later(v, self.gaps);
+    visit_for_namespaces(v, self.gaps);
     visit_for_availability(v, self.held);
   }
 };

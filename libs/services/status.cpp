@@ -108,7 +108,7 @@ std::vector<FolderStatus> folders_of(const State& state, const Service& owner) {
   std::ranges::for_each(owner.target.task.container.data_folders, add);
   for (const Service& other : state.services) {
     const ContainerSettings& container = other.target.task.container;
-    if (container.data_of == owner.name) std::ranges::for_each(container.data_folders, add);
+    if (container.data_owner == owner.name) std::ranges::for_each(container.data_folders, add);
     for (const ContainerSettings::SharedFolder& one : container.other_data) {
       if (one.owner == owner.name) add(one.folder);
     }
@@ -123,7 +123,7 @@ InstanceStatus instance_status(const Service& service, const Instance& instance)
                         .hostname = instance.hostname,
                         .address = instance.address,
                         .ports = instance.ports,
-                        .stays = instance.live() && instance.stop_blocked};
+                        .stop_blocked = instance.live() && instance.stop_blocked};
   const Version* const version = service.version(instance.version);
   if (version == nullptr) return status;
   if (service.has_data() || service.has_bindings() || service.terms.job)

@@ -24,13 +24,14 @@ struct InstanceStatus {
   // run.
   std::optional<std::uint32_t> index;
   std::vector<std::string> companions;  // The names of the instance's steps and sidecars.
-  bool stays = false;  // True if the instance should stop, but that would violate `at_least`.
+  bool stop_blocked =
+      false;  // True if the instance should stop, but that would violate `at_least`.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.task, self.state, self.version, self.hostname, self.address, self.ports);
-    visit_later(v, self.index, self.companions);
-    visit_for_availability(v, self.stays);
+    visit_for_namespaces(v, self.index, self.companions);
+    visit_for_availability(v, self.stop_blocked);
   }
 };
 
@@ -141,8 +142,8 @@ struct ServiceStatus {
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.name, self.job, self.state, self.version, self.wanted, self.healthy,
               self.detail, self.settled, self.failed, self.next_run, self.instances);
-    visit_later(v, self.waiting, self.updated, self.role, self.resources, self.volumes,
-                self.history, self.runs);
+    visit_for_namespaces(v, self.waiting, self.updated, self.role, self.resources, self.volumes,
+                         self.history, self.runs);
     visit_for_availability(v, self.at_least);
     visit_for_copies(v, self.journal, self.transfers, self.transfer_failure);
     visit_for_identity(v, self.folders, self.project);

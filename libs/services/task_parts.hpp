@@ -33,7 +33,7 @@ struct NamedText {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.name, self.text, self.source);
-    visit_later(v, self.secret, self.reference);
+    visit_for_namespaces(v, self.secret, self.reference);
   }
 };
 
@@ -65,7 +65,7 @@ struct PublishedPort {
   bool loopback = false;
   // True if an agent forwards the port only to its own instances, which then see the client's real
   // address.
-  bool keeps_client = false;
+  bool keeps_client_ip = false;
 
   // Returns a number that combines the port and the protocol. Two published ports conflict if their
   // keys are equal.
@@ -74,7 +74,7 @@ struct PublishedPort {
   friend bool operator==(const PublishedPort&, const PublishedPort&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
-    visit_all(v, self.port, self.to, self.udp, self.loopback, self.keeps_client);
+    visit_all(v, self.port, self.to, self.udp, self.loopback, self.keeps_client_ip);
   }
 };
 
@@ -111,7 +111,7 @@ struct Volume {
 struct Health {
   // Says whether the image's HEALTHCHECK is used. Unnamed means that the file says nothing about
   // it. With any other value, `kind` is None.
-  enum class OfImage : std::uint8_t { Unnamed, Used, Disabled };
+  enum class ImageCheck : std::uint8_t { Unnamed, Used, Disabled };
 
   CheckKind kind = CheckKind::None;
   std::string target;      // The URL path for an HTTP check, or the command for a command check.
@@ -125,18 +125,18 @@ struct Health {
   std::vector<std::string> arguments = {};
   // Says whether the image's HEALTHCHECK is used. If it is, each of the durations and
   // `failures_max` in this struct overrides the image's value, unless it is 0.
-  OfImage of_image = OfImage::Unnamed;
+  ImageCheck image_check = ImageCheck::Unnamed;
   // The interval at which the image's check runs during the `grace` period.
   Duration grace_interval = {};
 
-  [[nodiscard]] bool follows_image() const { return of_image == OfImage::Used; }
+  [[nodiscard]] bool follows_image() const { return image_check == ImageCheck::Used; }
 
   friend bool operator==(const Health&, const Health&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.kind, self.target, self.port, self.interval, self.timeout, self.grace,
               self.failures_max);
-    visit_for_compose(v, self.arguments, self.of_image, self.grace_interval);
+    visit_for_compose(v, self.arguments, self.image_check, self.grace_interval);
   }
 };
 

@@ -11,17 +11,17 @@ namespace {
 // complete() returns false.
 class ZoneRuleReader {
  public:
-  explicit ZoneRuleReader(std::string_view text) : left_(text) {}
+  explicit ZoneRuleReader(std::string_view text) : remaining_(text) {}
 
-  [[nodiscard]] bool complete() const { return valid_ && left_.empty(); }
-  [[nodiscard]] bool at(char letter) const { return left_.starts_with(letter); }
+  [[nodiscard]] bool complete() const { return valid_ && remaining_.empty(); }
+  [[nodiscard]] bool at(char letter) const { return remaining_.starts_with(letter); }
 
   void skip_name() {
     const bool quoted = take('<');
     const std::size_t size =
-        std::min(left_.find_first_of(quoted ? ">" : "0123456789+-,"), left_.size());
+        std::min(remaining_.find_first_of(quoted ? ">" : "0123456789+-,"), remaining_.size());
     valid_ = valid_ && size >= 3;
-    left_.remove_prefix(size);
+    remaining_.remove_prefix(size);
     if (quoted) expect('>');
   }
 
@@ -38,22 +38,22 @@ class ZoneRuleReader {
   Duration offset() { return Duration{} - duration(24); }
 
   TimeZone::Change change() {
-    TimeZone::Change made;
+    TimeZone::Change parsed;
     expect(',');
     expect('M');
-    made.month = number(1, 12);
+    parsed.month = number(1, 12);
     expect('.');
-    made.week = number(1, 5);
+    parsed.week = number(1, 5);
     expect('.');
-    made.weekday = number(0, 6);
-    made.time = take('/') ? duration(167) : hours(2);
-    return made;
+    parsed.weekday = number(0, 6);
+    parsed.time = take('/') ? duration(167) : hours(2);
+    return parsed;
   }
 
  private:
   bool take(char letter) {
     if (!at(letter)) return false;
-    left_.remove_prefix(1);
+    remaining_.remove_prefix(1);
     return true;
   }
 
@@ -61,13 +61,14 @@ class ZoneRuleReader {
 
   int number(int min, int max) {
     int value = -1;
-    const char* const end = std::from_chars(left_.data(), left_.data() + left_.size(), value).ptr;
-    left_.remove_prefix(end - left_.data());
+    const char* const end =
+        std::from_chars(remaining_.data(), remaining_.data() + remaining_.size(), value).ptr;
+    remaining_.remove_prefix(end - remaining_.data());
     valid_ = valid_ && min <= value && value <= max;
     return std::clamp(value, min, max);
   }
 
-  std::string_view left_;
+  std::string_view remaining_;
   bool valid_ = true;
 };
 

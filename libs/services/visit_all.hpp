@@ -25,7 +25,7 @@ void visit_all(V& v, Fields&... fields) {
 
 // Visits fields that exist only in kNamespacesEncoding and later encodings.
 template <class V, class... Fields>
-void visit_later(V& v, Fields&... fields) {
+void visit_for_namespaces(V& v, Fields&... fields) {
   (visit_since(kNamespacesEncoding, v, "", fields), ...);
 }
 

@@ -17,7 +17,7 @@ class AddressBookTest : public testing::Test {
     web().instances[0].address = "a";
     web().instances[1].address = "b";
     book_.rebuild(state_);
-    book_.equip(spec_.task, user());
+    book_.assign_peers(spec_.task, user());
   }
   Service& web() { return *state_.find("web"); }
   Instance& user() { return state_.find("user")->instances.front(); }
@@ -25,8 +25,8 @@ class AddressBookTest : public testing::Test {
   std::string follow(Duration after = {}) {
     static_cast<void>(book_.update(web()));
     stale_.clear();
-    static_cast<void>(book_.follow(*state_.find("user"), host_, Time{} + after, stale_));
-    return book_.laggard(state_, web(), Time{} + after).service;
+    static_cast<void>(book_.refresh_instances(*state_.find("user"), host_, Time{} + after, stale_));
+    return book_.find_stale_user(state_, web(), Time{} + after).service;
   }
 
   ServiceSpec spec_ = spec_of("user", 1);
@@ -45,8 +45,8 @@ TEST_F(AddressBookTest, AnInstanceFollowsItsAgentToAnotherAddressAndItsUserIsRep
   second.agent = first.agent;
   second.hostname = second.address;
   user().peers.at(0).at.address = first.address;
-  EXPECT_FALSE(follow_agents(web(), {{first.agent, Text("a")}}));
-  EXPECT_TRUE(follow_agents(web(), {{first.agent, Text("c")}}));
+  EXPECT_FALSE(update_agent_ips(web(), {{first.agent, Text("a")}}));
+  EXPECT_TRUE(update_agent_ips(web(), {{first.agent, Text("c")}}));
   EXPECT_EQ(first.address + second.address, "cb");
   follow();
   EXPECT_TRUE(stale_.contains(user().task));
@@ -63,7 +63,7 @@ TEST_F(AddressBookTest, ACanaryGetsOnlyItsShareOfNewUsers) {
   std::string peers;
   for (const int number : {3, 4, 5}) {
     Instance next{.task = task_name("user", number)};
-    book_.equip(spec_.task, next);
+    book_.assign_peers(spec_.task, next);
     peers += next.peers.at(0).at.address;
   }
   EXPECT_EQ(peers, "abc");
@@ -90,7 +90,7 @@ TEST_F(AddressBookTest, AnInstanceWhoseAgentDoesNotRefillIsReplaced) {
   web().instances[0].draining = true;
   EXPECT_EQ(follow(), "user");
   EXPECT_TRUE(stale_.empty());
-  EXPECT_EQ(follow(AddressBook::kRefillPatience), "user");
+  EXPECT_EQ(follow(AddressBook::kRefillTimeout), "user");
   EXPECT_TRUE(stale_.contains(user().task));
 }
 

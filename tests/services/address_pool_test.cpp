@@ -25,9 +25,9 @@ class AddressPoolTest : public ::testing::Test, public AddressPool::Users {
 
 TEST_F(AddressPoolTest, NoAddressIsGivenTwiceAndThoseOfEndedInstancesComeBack) {
   Service& service = private_service();
-  ASSERT_TRUE(pool_.equip(service));
+  ASSERT_TRUE(pool_.assign_addresses(service));
   std::set<Ip> given{service.address};
-  while (pool_.has(1)) {
+  while (pool_.has_free(1)) {
     const Ip ip = add_instance(service, 1).private_address = pool_.take();
     ASSERT_TRUE(given.insert(ip).second);
   }
@@ -36,18 +36,18 @@ TEST_F(AddressPoolTest, NoAddressIsGivenTwiceAndThoseOfEndedInstancesComeBack) {
   EXPECT_EQ(given.size(), 4'096U - 256 - 256);
   const Ip freed = service.instances.back().private_address;
   service.instances.pop_back();
-  ASSERT_TRUE(pool_.has(1));
+  ASSERT_TRUE(pool_.has_free(1));
   EXPECT_EQ(pool_.take(), freed);
 }
 
 TEST_F(AddressPoolTest, AServiceKeepsItsAddressUnderANewLeader) {
   Service& service = private_service();
-  ASSERT_TRUE(pool_.equip(service));
+  ASSERT_TRUE(pool_.assign_addresses(service));
   const Ip address = service.address;
   AddressPool same_place(range_, 1, *this);
-  ASSERT_TRUE(same_place.equip(service));
+  ASSERT_TRUE(same_place.assign_addresses(service));
   EXPECT_EQ(service.address, address);
-  ASSERT_TRUE(same_place.has(1));
+  ASSERT_TRUE(same_place.has_free(1));
   EXPECT_NE(same_place.take(), address);
 }
 

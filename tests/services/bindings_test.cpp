@@ -22,7 +22,7 @@ class Bindings : public testing::Test {
 TEST_F(Bindings, AnInstanceThatNeverStartedBindsNothing) {
   db_.instances.front().healthy = false;
   db_.instances.front().stop();
-  review_bindings(db_);
+  reconcile_bindings(db_);
   EXPECT_TRUE(db_.bindings.empty());
 }
 
@@ -34,7 +34,7 @@ TEST_F(Bindings, ALostInstanceIsRememberedAlsoIfItIsNotWanted) {
 }
 
 TEST_F(Bindings, ForgettingOldCopiesKeepsThePresentFolder) {
-  review_bindings(db_);
+  reconcile_bindings(db_);
   db_.instances.front().phase = Instance::Phase::Lost;
   EXPECT_EQ(answer_to({.kind = Change::Kind::ForgetData, .subjects = {{.name = "db", .old = true}}},
                       state_),

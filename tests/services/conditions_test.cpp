@@ -31,8 +31,8 @@ TEST(Conditions, NoneHidesAnother) {
   Service& web = ready_service(state, spec_of("web", 2));
   note_wait(web, {ConditionKind::Peer, "uses db"});
   note_wait(web, {ConditionKind::Pull, "pulls an image"});
-  note_misfit(web, "a", {Misfit::Kind::Resources, "lacks mem"});
-  sum_up_misfits(web);
+  note_unfit_reason(web, "a", {UnfitReason::Kind::Resources, "lacks mem"});
+  summarize_unfit_reasons(web);
   web.failure = "it has crashed";
   web.instances[0].failed_checks = 1;
   web.instances[1].warning = "limits is ignored";
@@ -43,11 +43,11 @@ TEST(Conditions, NoneHidesAnother) {
 
 TEST(Conditions, KeepTheirTimeWhileTheirWordsChange) {
   std::vector<ConditionStatus> before{status_of({ConditionKind::NoRoom, "a lacks mem"})};
-  date_conditions({}, Time{1}, before);
+  set_condition_times({}, Time{1}, before);
   std::vector<ConditionStatus> after{status_of({ConditionKind::NoRoom, "b lacks mem"}),
                                      status_of({ConditionKind::Pull, "pulls"})};
 
-  date_conditions(before, Time{2}, after);
+  set_condition_times(before, Time{2}, after);
 
   EXPECT_EQ(after[0].since, Time{1});
   EXPECT_EQ(after[1].since, Time{2});
@@ -61,13 +61,13 @@ TEST(Conditions, AQuotaIsBlamedOnlyIfItHasNoRoomForTheInstance) {
   web.unplaced = 1;
   const auto is_blamed = [&](const std::string& role, std::int64_t used) {
     const std::vector<QuotaLimit> quotas{{role, "cpus", Quantity{3'000}, Quantity{used}}};
-    return why_limit_stops(web, quotas, {}).has_value();
+    return find_blocking_limit(web, quotas, {}).has_value();
   };
 
   EXPECT_TRUE(is_blamed("batch", 2'001));
   EXPECT_FALSE(is_blamed("batch", 2'000));
   EXPECT_FALSE(is_blamed("batches", 3'000));
-  note_misfit(web, "a", {.why = "does not meet 'rack == b'"});
+  note_unfit_reason(web, "a", {.why = "does not meet 'rack == b'"});
   EXPECT_FALSE(is_blamed("batch", 3'000));
 }
 
@@ -79,7 +79,7 @@ TEST(Conditions, AGuaranteeIsBlamedOnlyIfTheInstanceWouldFitWithoutIt) {
   const auto is_blamed = [&](const std::string& role, std::int64_t used) {
     const std::vector<QuotaLimit> quotas{
         {role, "cpus", Quantity{2'000}, Quantity{used}, Quantity{2'000}}};
-    return why_limit_stops(web, quotas, {}).has_value();
+    return find_blocking_limit(web, quotas, {}).has_value();
   };
 
   EXPECT_TRUE(is_blamed("shop", 2'000));
@@ -95,14 +95,14 @@ TEST(Conditions, ALimitStaysUnenforcedUntilTheInstanceIsReplaced) {
   Service& web = ready_service(state, spec);
   ClusterAbilities cluster{.groups = {{}}, .group_of = {{web.instances[0].agent, 0}}};
   cluster.groups[0].abilities.note(Ability::MemoryLimit, false, {"no cgroups"});
-  ASSERT_EQ(review_limits(web, cluster).size(), 1U);
+  ASSERT_EQ(find_unenforced_limits(web, cluster).size(), 1U);
 
   cluster.groups[0].abilities.note(Ability::MemoryLimit, true, {});
 
-  EXPECT_THAT(review_limits(web, cluster).at(0).remedy, HasSubstr("meseta restart web"));
+  EXPECT_THAT(find_unenforced_limits(web, cluster).at(0).remedy, HasSubstr("meseta restart web"));
   web.instances.clear();
   add_instance(web, 1);
-  EXPECT_TRUE(review_limits(web, cluster).empty());
+  EXPECT_TRUE(find_unenforced_limits(web, cluster).empty());
 }
 
 TEST(Conditions, TheCauseThatAnAgentNamesCountsWhateverItsMessageSays) {

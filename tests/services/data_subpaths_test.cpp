@@ -17,7 +17,7 @@ class DataSubpaths : public testing::Test {
     spec.task.container.data_folders = {{"site", "/www"}};
     if (!subpath.empty()) spec.task.container.subpaths = {{"/www", subpath}};
     Stack stack{.services = {spec}, .space = "shop"};
-    if (has_project) stack.project = {.name = "shop", .outline = "one"};
+    if (has_project) stack.project = {.name = "shop", .outline_hash = "one"};
     return answer_to({.stack = stack}, state_);
   }
 

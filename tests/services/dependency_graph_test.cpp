@@ -26,7 +26,7 @@ class DependencyGraph : public testing::Test {
   }
   void end(const std::string& name, Service::Stage stage = Service::Stage::Done) {
     state_.find(name)->stage = stage;
-    state_.find(name)->job.unrun = false;
+    state_.find(name)->job.awaits_first_run = false;
   }
   std::string line(const std::string& name) {
     return to_string(status_of(state_, *state_.find(name)));

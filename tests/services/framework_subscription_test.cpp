@@ -28,7 +28,7 @@ struct ServicesSubscription : testing::Test {
   }
   // The roles with which it subscribes. Empty: it does not.
   std::string next() {
-    if (!subscription.next(state, now)) return "";
+    if (!subscription.should_subscribe(state, now)) return "";
     std::string roles;
     for (const Text& role : subscription.info()->roles)
       roles += (roles.empty() ? "" : ",") + role.str();

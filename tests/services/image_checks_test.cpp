@@ -14,7 +14,7 @@ namespace {
 ServiceSpec spec_with_image_check(const std::string& command = "one") {
   ServiceSpec spec = spec_of("db", 1, command);
   spec.task.image = "db";
-  spec.task.health.of_image = Health::OfImage::Used;
+  spec.task.health.image_check = Health::ImageCheck::Used;
   return spec;
 }
 
@@ -146,17 +146,17 @@ TEST(ImageChecks, AnUnchangedComposeFileOfAnEarlierReleaseRestartsNothing) {
   };
   using ::testing::StartsWith;
 
-  EXPECT_THAT(answer_after({}, {.of_image = Health::OfImage::Used}),
+  EXPECT_THAT(answer_after({}, {.image_check = Health::ImageCheck::Used}),
               StartsWith("db: unchanged; its image's HEALTHCHECK, if any, takes effect only when"));
   EXPECT_EQ(answer_after(by_shell, by_words("a b")), "db: unchanged\n");
   EXPECT_THAT(answer_after(by_shell, by_words("c")), StartsWith("db: updates"));
-  EXPECT_THAT(answer_after(by_shell, {.of_image = Health::OfImage::Used}),
+  EXPECT_THAT(answer_after(by_shell, {.image_check = Health::ImageCheck::Used}),
               StartsWith("db: updates"));
-  EXPECT_THAT(answer_after({}, {.interval = seconds(1), .of_image = Health::OfImage::Used}),
+  EXPECT_THAT(answer_after({}, {.interval = seconds(1), .image_check = Health::ImageCheck::Used}),
               StartsWith("db: updates"));
-  EXPECT_THAT(
-      answer_after({.of_image = Health::OfImage::Used}, {.of_image = Health::OfImage::Disabled}),
-      StartsWith("db: updates"));
+  EXPECT_THAT(answer_after({.image_check = Health::ImageCheck::Used},
+                           {.image_check = Health::ImageCheck::Disabled}),
+              StartsWith("db: updates"));
 }
 
 }  // namespace

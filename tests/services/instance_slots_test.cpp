@@ -54,7 +54,7 @@ TEST_F(DataService, StopsItsLastInstanceBeforeItStartsTheSuccessor) {
 }
 
 TEST_F(DataService, LeavesADrainedAgentOnlyWhileTheOthersAreHealthy) {
-  db().instances[0].departure.reason = StopReason::Drain;
+  db().instances[0].stop_request.reason = StopReason::Drain;
   db().instances[1].healthy = false;
   EXPECT_EQ(stopping(), "");
   db().instances[1].healthy = true;

@@ -13,7 +13,8 @@ using ::testing::HasSubstr;
 class NetworkTablesTest : public ::testing::Test {
  protected:
   void hear(NetworkTables::Link link, NetworkReport report = {}) {
-    tables_.hear({link, "host" + std::to_string(link), {link, 5051}, {link}}, std::move(report));
+    tables_.on_report({link, "host" + std::to_string(link), {link, 5051}, {link}},
+                      std::move(report));
   }
   void put(const std::string& service) {
     tables_.put(std::make_shared<NetworkEntry>(NetworkEntry{.space = "shop", .service = service}));
@@ -42,13 +43,13 @@ TEST_F(NetworkTablesTest, ANewAgentGetsAllAndTheOthersOnlyTheChange) {
   begin();
   put("web");
   hear(3);
-  hear(4, {.obstacle = "not root"});
+  hear(4, {.problem = "not root"});
   const auto all = tables_.take_updates(now_);
   ASSERT_EQ(all.size(), 2U);
   EXPECT_EQ(all[0].links, (std::vector<NetworkTables::Link>{1, 2}));
   EXPECT_EQ(all[0].update.entries.size(), 1U);
   EXPECT_EQ(all[1].links, std::vector<NetworkTables::Link>{3});
-  EXPECT_TRUE(all[1].update.whole);
+  EXPECT_TRUE(all[1].update.is_full_table);
   EXPECT_EQ(all[1].update.entries.size(), 2U);
 }
 
@@ -74,7 +75,7 @@ TEST_F(NetworkTablesTest, AnEntryIsRoutedWhenTheLastAgentHasItOrIsTooLate) {
 
 TEST_F(NetworkTablesTest, TheInstancesOfALostAgentStayReachableForAWhile) {
   begin();
-  tables_.lose(2, now_);
+  tables_.on_disconnected(2, now_);
   EXPECT_TRUE(tables_.take_updates(now_ + minutes(14)).empty());
   const auto all = tables_.take_updates(now_ + minutes(15));
   ASSERT_EQ(all.size(), 1U);
@@ -84,7 +85,7 @@ TEST_F(NetworkTablesTest, TheInstancesOfALostAgentStayReachableForAWhile) {
 
 TEST_F(NetworkTablesTest, AnEntryWaitsForTheRouterOfAnAgentThatRestarts) {
   begin();
-  tables_.lose(2, now_);
+  tables_.on_disconnected(2, now_);
   put("web");
   hear(1, {.applied = tables_.take_updates(now_).front().update.revision});
   EXPECT_TRUE(tables_.take_routed(now_ + seconds(12)).empty());
@@ -96,7 +97,7 @@ TEST_F(NetworkTablesTest, AnEntryWaitsForTheRouterOfAnAgentThatRestarts) {
 
 TEST_F(NetworkTablesTest, TheWaitForAnAgentEndsWhenItsMachineIsSilentOrTheTimeIsOver) {
   begin();
-  tables_.lose(2, now_);
+  tables_.on_disconnected(2, now_);
   for (const bool is_silent : {true, false}) {
     put(is_silent ? "web" : "api");
     NetworkReport report{.applied = tables_.take_updates(now_).front().update.revision};
@@ -122,14 +123,14 @@ TEST_F(NetworkTablesTest, ANewLeaderDoesNotWaitForAMachineThatMostRoutersFindSil
 
 TEST_F(NetworkTablesTest, AnAgentThatCrashesAgainAndAgainIsAwaitedOnlyOnce) {
   begin();
-  tables_.lose(2, now_);
+  tables_.on_disconnected(2, now_);
   put("web");
   for (int second = 0; second <= 60; second += 5) {
     const Time now = now_ + seconds(second);
     hear(2, {.router = 2});
     const auto updates = tables_.take_updates(now);
     hear(1, {.applied = updates.front().update.revision});
-    tables_.lose(2, now);
+    tables_.on_disconnected(2, now);
     EXPECT_EQ(tables_.take_routed(now).size(), second == 60 ? 1U : 0U);
   }
 }
@@ -161,7 +162,7 @@ TEST_F(NetworkTablesTest, ANewInstanceServesOnlyWhenAllRoutersKnowIt) {
 
 TEST_F(NetworkTablesTest, AnAddressOfAnotherRangeIsAProblem) {
   tables_.put(std::make_shared<NetworkEntry>(
-      NetworkEntry{.space = "shop", .service = "db", .address = ip_in("10.192.1.1")}));
+      NetworkEntry{.space = "shop", .service = "db", .address = parse_ip("10.192.1.1")}));
   EXPECT_THAT(tables_.problems(now_), ElementsAre(HasSubstr("10.192.1.1, which is outside")));
 }
 
@@ -191,8 +192,8 @@ TEST_F(NetworkTablesTest, MachinesThatSwapTheirAddressesKeepTheirRouters) {
   const Ip first = IpRange().routers().first;
   hear(1, {.router = first + 1});
   hear(2, {.router = first + 2});
-  tables_.hear({3, "host1", {2, 5051}, {1}}, {.router = first + 1});
-  tables_.hear({4, "host2", {1, 5051}, {2}}, {.router = first + 2});
+  tables_.on_report({3, "host1", {2, 5051}, {1}}, {.router = first + 1});
+  tables_.on_report({4, "host2", {1, 5051}, {2}}, {.router = first + 2});
   EXPECT_EQ(tables_.take_updates(now_).back().update.peers,
             (std::vector<NetworkPeer>{{{1, 5051}, {2}, first + 2}, {{2, 5051}, {1}, first + 1}}));
 }
@@ -215,7 +216,7 @@ TEST(NetworkMessages, NoCutOrStrangeUpdateIsRead) {
   std::string of_older_master;
   Encoder(of_older_master, kNetworkEncoding).encode(update);
   std::string with_joins = of_older_master;
-  Encoder(with_joins, kNetworkEncoding).encode(update.entries[0].joins);
+  Encoder(with_joins, kNetworkEncoding).encode(update.entries[0].membership);
   for (std::size_t size = 0; size < bytes.size(); ++size) {
     const std::string part = bytes.substr(0, size);
     const bool is_whole = part == of_older_master || part == with_joins;

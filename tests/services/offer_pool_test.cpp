@@ -48,7 +48,7 @@ class OfferPoolTest : public testing::Test {
       agents.push_back({{1, static_cast<std::uint32_t>(host)},
                         make_ref(AgentInfo{.resources = *parse_resources(total)})});
     }
-    pool_.tell(agents);
+    pool_.set_agents(agents);
   }
 
   // The hosts of so many instances, and what the next one lacks.
@@ -107,7 +107,7 @@ TEST_F(OfferPoolTest, KeepsTheLimitOfAPlace) {
 
 TEST_F(OfferPoolTest, UsesAgentsWhereLaunchesHaveFailedLastAndOneAtATime) {
   state_.find("web")->suspects.agents[{1, 'a'}] = {.version = 1, .failures = 1, .avoided = true};
-  pool_.avoid({{1, 'a'}, {1, 'b'}});
+  pool_.set_failing_agents({{1, 'a'}, {1, 'b'}});
   offer("a", "cpus:9");
   offer("b", "cpus:1");
   offer("c", "cpus:2");

@@ -121,7 +121,7 @@ TEST_F(OfferRequestsTest, RoomIsAskedForInEmptyPlacesFirstAndNeverInFullOnes) {
   begin(std::move(state));
   EXPECT_EQ(calls(), "revive");
   const std::string open = "1 cpus:1 +0 (rack exists) (rack text_not_equals 'a') ";
-  EXPECT_EQ(calls(OfferRequests::kLook), open + "(rack text_not_equals 'b') revive");
+  EXPECT_EQ(calls(OfferRequests::kScanDuration), open + "(rack text_not_equals 'b') revive");
   EXPECT_EQ(calls(seconds(5)), open + "revive");
 }
 
@@ -131,9 +131,9 @@ TEST_F(OfferRequestsTest, WhatNoShapeCanSayGetsLooksAndLendsBetweenThem) {
   spec.task.constraints = {{.property = "domain"}};
   begin(spec);
   EXPECT_EQ(calls(), "revive");
-  EXPECT_EQ(calls(OfferRequests::kLook), "0 cpus:1 +0 ");
-  EXPECT_EQ(calls(OfferRequests::kLookPauseMin), "all revive");
-  EXPECT_EQ(calls(OfferRequests::kLook), "0 cpus:1 +0 ");
+  EXPECT_EQ(calls(OfferRequests::kScanDuration), "0 cpus:1 +0 ");
+  EXPECT_EQ(calls(OfferRequests::kScanPauseMin), "all revive");
+  EXPECT_EQ(calls(OfferRequests::kScanDuration), "0 cpus:1 +0 ");
 }
 
 TEST_F(OfferRequestsTest, AThousandInstancesAreOfferedOnDemand) {

@@ -11,7 +11,7 @@
 namespace meseta::services {
 namespace {
 
-using AgentStanding = PathFindings::Standing;
+using AgentStanding = PathFindings::Status;
 using Names = std::vector<std::string>;
 
 Service& add_mounting(State& state, const std::string& name, const std::vector<Volume>& volumes) {
@@ -46,21 +46,21 @@ RC_GTEST_PROP(PathVerdicts, NeverLetAServiceStartBesideAFolderThatItsDataAreNotI
                                 static_cast<AgentStanding>(std::max(below(8) - 4, 0))));
   }
   const PathVerdict verdict = verdict_on(state, below(2) == 0 ? "app" : "backup", agents);
-  RC_ASSERT(verdict.allowed.empty() == !verdict.wait.empty());
+  RC_ASSERT(verdict.allowed.empty() == !verdict.wait_reason.empty());
   for (const PathFindings& chosen : agents) {
     if (!verdict.allowed.contains(chosen.agent)) continue;
-    RC_ASSERT(verdict.alone);
-    if (chosen.standing == AgentStanding::Mute) {
+    RC_ASSERT(verdict.starts_alone);
+    if (chosen.status == AgentStanding::CannotAnswer) {
       RC_ASSERT(!verdict.warning.empty());
       continue;
     }
-    RC_ASSERT(chosen.standing == AgentStanding::Answered);
+    RC_ASSERT(chosen.status == AgentStanding::Answered);
     for (const auto& [path, kind] : chosen.kinds) {
       for (const PathFindings& other : agents) {
-        const bool has_answered = other.standing == AgentStanding::Answered;
+        const bool has_answered = other.status == AgentStanding::Answered;
         if (has_answered) RC_ASSERT(other.kinds.at(path) <= kind);
         if (kind == PathKind::Missing) RC_ASSERT(has_answered);
-        if (kind == PathKind::EmptyFolder) RC_ASSERT(other.standing != AgentStanding::Absent);
+        if (kind == PathKind::EmptyFolder) RC_ASSERT(other.status != AgentStanding::Absent);
       }
     }
   }
@@ -80,7 +80,8 @@ TEST(PathVerdicts, AServiceThatWasDownReturnsToItsFolderOrWaits) {
   for (const std::vector<PathFindings>& agents : {std::vector{other},
                                                   {other, with(2, PathKind::EmptyFolder)},
                                                   {other, with(2, PathKind::Missing)}})
-    EXPECT_NE(verdict_on(state, "app", agents).wait.find("data forget app"), std::string::npos);
+    EXPECT_NE(verdict_on(state, "app", agents).wait_reason.find("data forget app"),
+              std::string::npos);
   ASSERT_TRUE(make_change({.kind = Change::Kind::ForgetData, .subjects = {{"app"}}}, state));
   EXPECT_EQ(verdict_on(state, "app", {other}).hostnames, Names{"n1"});
 }
@@ -93,7 +94,7 @@ TEST(PathVerdicts, AnUpdateDoesNotAddAFolderThatAnotherServiceUsesElsewhere) {
   const std::map<std::string, PathKind> all{{"/srv/db", PathKind::Folder},
                                             {"/srv/web", PathKind::Folder}};
   const std::vector agents{agent_with(1, all), agent_with(2, all)};
-  EXPECT_EQ(verdict_on(state, "web", agents).wait,
+  EXPECT_EQ(verdict_on(state, "web", agents).wait_reason,
             "its folders are on n1, which is not n2, where another service uses /srv/db");
   EXPECT_EQ(verdict_on(state, "db", agents).hostnames, Names{"n2"});
 }
@@ -116,10 +117,12 @@ TEST(PathVerdicts, ABoundServiceStaysOnItsAgentAndWaitsIfAnotherOneHasItsNewPath
   State state;
   add_mounting(state, "app", {{"/a", "/a"}}).bindings.push_back({.hostname = "n1", .used = true});
   const PathFindings filled = agent_with(2, {{"/a", PathKind::Folder}});
-  EXPECT_EQ(verdict_on(state, "app", {agent_with(1, {{"/a", PathKind::EmptyFolder}}), filled}).wait,
+  EXPECT_EQ(verdict_on(state, "app", {agent_with(1, {{"/a", PathKind::EmptyFolder}}), filled})
+                .wait_reason,
             "");
-  EXPECT_EQ(verdict_on(state, "app", {agent_with(1, {{"/a", PathKind::Missing}}), filled}).wait,
-            "its folders are on n1, which lacks /a; /a is on n2");
+  EXPECT_EQ(
+      verdict_on(state, "app", {agent_with(1, {{"/a", PathKind::Missing}}), filled}).wait_reason,
+      "its folders are on n1, which lacks /a; /a is on n2");
 }
 
 TEST(PathVerdicts, AServiceThatBeginsToShareAVolumeFollowsIt) {
@@ -128,7 +131,7 @@ TEST(PathVerdicts, AServiceThatBeginsToShareAVolumeFollowsIt) {
   state.find("db")->volumes.push_back({.hostname = "n2"});
   Service& web = add_mounting(state, "web", {{"/a", "/a", true}});
   add_instance(web, 1, "n1");
-  web.target.task.container.data_of = "db";
+  web.target.task.container.data_owner = "db";
   const std::map<std::string, PathKind> all{{"/a", PathKind::Other}};
   EXPECT_EQ(verdict_on(state, "web", {agent_with(1, all), agent_with(2, all)}).hostnames,
             Names{"n2"});
@@ -137,8 +140,9 @@ TEST(PathVerdicts, AServiceThatBeginsToShareAVolumeFollowsIt) {
 TEST(PathVerdicts, AFileIsNeverCreatedAsAFolder) {
   State state;
   add_mounting(state, "app", {{"/Caddyfile", "/a"}}).path_home.files = {"/Caddyfile"};
-  EXPECT_EQ(verdict_on(state, "app", {agent_with(1, {{"/Caddyfile", PathKind::Missing}})}).wait,
-            "no agent has the file /Caddyfile; put it there, or name it as ./FILE");
+  EXPECT_EQ(
+      verdict_on(state, "app", {agent_with(1, {{"/Caddyfile", PathKind::Missing}})}).wait_reason,
+      "no agent has the file /Caddyfile; put it there, or name it as ./FILE");
 }
 
 class HostPathsTest : public ::testing::Test, public Host {
@@ -153,7 +157,7 @@ class HostPathsTest : public ::testing::Test, public Host {
                const Instance& /*instance*/) override {
     return {};
   }
-  [[nodiscard]] bool has_paths() const override { return true; }
+  [[nodiscard]] bool can_query_paths() const override { return true; }
   [[nodiscard]] std::vector<Ref<AgentInfo>> absent_agents() const override { return absent_; }
 
   Service& app() { return *state_.find("app"); }
@@ -171,13 +175,13 @@ class HostPathsTest : public ::testing::Test, public Host {
 };
 
 TEST_F(HostPathsTest, AFolderIsCreatedOnlyAfterAllAgentsHaveAnsweredAndTheServiceStaysThere) {
-  EXPECT_EQ(judge(seconds(0)).wait, "checks which agents have /a");
+  EXPECT_EQ(judge(seconds(0)).wait_reason, "checks which agents have /a");
   answer(1, PathKind::Missing);
-  EXPECT_EQ(judge(seconds(0)).wait, "checks which agents have /a");
+  EXPECT_EQ(judge(seconds(0)).wait_reason, "checks which agents have /a");
   answer(2, PathKind::Missing);
   absent_.push_back(make_ref(AgentInfo{.hostname = Text("n3")}));
   EXPECT_EQ(
-      judge(seconds(1)).wait,
+      judge(seconds(1)).wait_reason,
       "/a may be on n3, which is unavailable; if it is not, name the right agent in a constraint");
   absent_.clear();
   EXPECT_EQ(judge(seconds(1)).hostnames, (Names{"n1", "n2"}));
@@ -186,10 +190,10 @@ TEST_F(HostPathsTest, AFolderIsCreatedOnlyAfterAllAgentsHaveAnsweredAndTheServic
   paths_.note_launch(app(), first, Time{});
   EXPECT_EQ(app().notices.begin()->first,
             "no agent had /a, so it creates that folder on n2 and stays on that agent");
-  static_cast<void>(review_path_home(app(), Time{}));
+  static_cast<void>(update_path_home(app(), Time{}));
   app().instances.clear();
   ++app().failures;
-  static_cast<void>(review_path_home(app(), Time{}));
+  static_cast<void>(update_path_home(app(), Time{}));
   answer(1, PathKind::Folder);
   EXPECT_EQ(judge(seconds(2)).hostnames, Names{"n2"});
 }
@@ -200,20 +204,20 @@ TEST_F(HostPathsTest, ANewVersionDoesNotRelyOnEarlierAnswers) {
   answer(2, PathKind::Missing);
   EXPECT_EQ(judge(seconds(1)).hostnames, Names{"n1"});
   add_mounting(state_, "app", {{"/a", "/b"}});
-  EXPECT_EQ(judge(seconds(2)).wait, "checks which agents have /a");
+  EXPECT_EQ(judge(seconds(2)).wait_reason, "checks which agents have /a");
 }
 
 TEST_F(HostPathsTest, AnAgentThatNeverAnswersIsUsedWithAWarningAndOneThatStopsIsWaitedFor) {
   static_cast<void>(judge(seconds(0)));
   answer(1, PathKind::Missing);
-  EXPECT_EQ(judge(HostPaths::kAnswerPatience).hostnames, Names{"n2"});
+  EXPECT_EQ(judge(HostPaths::kAnswerTimeout).hostnames, Names{"n2"});
   EXPECT_TRUE(
       app().notices.begin()->first.starts_with("warning: n2 cannot tell whether /a is there"));
   answer(2, PathKind::Folder);
   static_cast<void>(judge(minutes(1)));
   answer(1, PathKind::Missing);
-  EXPECT_TRUE(judge(minutes(1) + HostPaths::kAnswerPatience)
-                  .wait.starts_with("/a may be on n2, which is unavailable"));
+  EXPECT_TRUE(judge(minutes(1) + HostPaths::kAnswerTimeout)
+                  .wait_reason.starts_with("/a may be on n2, which is unavailable"));
 }
 
 }  // namespace

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::uint32_t kTunnelBytes = 1'420;
 
-void probe_path(PathWidth& width, std::uint32_t carried) {
+void probe_path(PathMtu& width, std::uint32_t carried) {
   std::uint32_t largest = 0;
   for (const std::uint32_t size : width.sizes_to_try()) {
     if (size <= carried) largest = std::max(largest, size);
@@ -18,11 +18,11 @@ void probe_path(PathWidth& width, std::uint32_t carried) {
   width.count_round(largest);
 }
 
-RC_GTEST_PROP(PathWidth, ItFollowsAPathThatNarrowsAndWidensAgain, ()) {
-  PathWidth width(kTunnelBytes);
+RC_GTEST_PROP(PathMtu, ItFollowsAPathThatNarrowsAndWidensAgain, ()) {
+  PathMtu width(kTunnelBytes);
   RC_ASSERT(!width.bytes());
-  const auto carried = *rc::gen::resize(100, rc::gen::inRange(PathWidth::kBytesMin, kTunnelBytes));
-  for (int round = 0; round < PathWidth::kMissesMax; ++round) probe_path(width, carried);
+  const auto carried = *rc::gen::resize(100, rc::gen::inRange(PathMtu::kBytesMin, kTunnelBytes));
+  for (int round = 0; round < PathMtu::kMissesMax; ++round) probe_path(width, carried);
   RC_ASSERT(width.bytes().value_or(UINT32_MAX) <= carried);
   RC_ASSERT(width.bytes().value_or(0) + (carried >= 1'200 ? 20 : 200) > carried);
   probe_path(width, kTunnelBytes);
@@ -30,18 +30,18 @@ RC_GTEST_PROP(PathWidth, ItFollowsAPathThatNarrowsAndWidensAgain, ()) {
 }
 
 TEST(PathWidthTest, SingleLossesChangeNothing) {
-  PathWidth width(kTunnelBytes);
+  PathMtu width(kTunnelBytes);
   for (int round = 0; round < 12; ++round) {
-    probe_path(width, round % PathWidth::kMissesMax == 0 ? kTunnelBytes : 1'000);
+    probe_path(width, round % PathMtu::kMissesMax == 0 ? kTunnelBytes : 1'000);
     EXPECT_EQ(width.bytes(), kTunnelBytes);
   }
 }
 
 TEST(PathWidthTest, APathBelowTheSmallestSizeIsTooNarrowUntilItWidens) {
-  PathWidth width(kTunnelBytes);
-  for (int round = 0; round < PathWidth::kMissesMax; ++round) probe_path(width, 500);
+  PathMtu width(kTunnelBytes);
+  for (int round = 0; round < PathMtu::kMissesMax; ++round) probe_path(width, 500);
   EXPECT_TRUE(width.is_too_narrow());
-  for (int round = 0; round < PathWidth::kMissesMax; ++round) probe_path(width, 1'000);
+  for (int round = 0; round < PathMtu::kMissesMax; ++round) probe_path(width, 1'000);
   EXPECT_FALSE(width.is_too_narrow());
   EXPECT_EQ(width.bytes(), 1'000U);
 }

@@ -14,7 +14,7 @@ Service service_with_random_needs(std::mt19937_64& random) {
   const auto sometimes = [&] { return random() % 4 == 0; };
   Service service;
   TaskSpec& task = service.target.task;
-  service.usual_user = sometimes() ? "" : "alice";
+  service.default_user = sometimes() ? "" : "alice";
   task.containerizer = static_cast<TaskSpec::Containerizer>(random() % 3);
   task.private_network = sometimes();
   if (random() % 2 == 0) task.image = "nginx";
@@ -28,10 +28,10 @@ Service service_with_random_needs(std::mt19937_64& random) {
   return service;
 }
 
-RC_GTEST_PROP(PlacementTerms, ExcludeTheAgentsThatTheSchedulerExcludes, (std::uint64_t seed)) {
+RC_GTEST_PROP(PlacementSettings, ExcludeTheAgentsThatTheSchedulerExcludes, (std::uint64_t seed)) {
   std::mt19937_64 random(seed);
   const Service service = service_with_random_needs(random);
-  const PlacementTerms terms = placement_terms_of(service).value_or(PlacementTerms());
+  const PlacementSettings terms = placement_terms_of(service).value_or(PlacementSettings());
   for (int i = 0; i < 50; ++i) {
     Abilities agent{.user = random() % 2 == 0 ? "alice" : "bob"};
     for (const AbilityTraits& one : ability_traits())
@@ -43,14 +43,15 @@ RC_GTEST_PROP(PlacementTerms, ExcludeTheAgentsThatTheSchedulerExcludes, (std::ui
   }
 }
 
-TEST(PlacementTerms, BindAServiceToTheDataOfAnotherOneAndToItsFolder) {
+TEST(PlacementSettings, BindAServiceToTheDataOfAnotherOneAndToItsFolder) {
   Service sharer;
-  sharer.target.task.container.data_of = "db";
+  sharer.target.task.container.data_owner = "db";
   const Service at_home{.path_home = {.hostname = "n1", .used = true}};
 
-  EXPECT_TRUE(placement_terms_of(sharer).value_or(PlacementTerms()).bound);
-  EXPECT_TRUE(placement_terms_of(at_home).value_or(PlacementTerms()).bound);
-  EXPECT_FALSE(placement_terms_of(Service()).value_or(PlacementTerms{.bound = true}).bound);
+  EXPECT_TRUE(placement_terms_of(sharer).value_or(PlacementSettings()).is_bound);
+  EXPECT_TRUE(placement_terms_of(at_home).value_or(PlacementSettings()).is_bound);
+  EXPECT_FALSE(
+      placement_terms_of(Service()).value_or(PlacementSettings{.is_bound = true}).is_bound);
 }
 
 }  // namespace

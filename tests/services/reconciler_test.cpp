@@ -36,7 +36,7 @@ struct DrawnUpdate {
       one.agent = agents.emplace_back(AgentId{.epoch = 1, .number = one.index});
       one.version = 1 + draw_below(2);
       one.healthy = draw_below(4) != 0;
-      if (slots != Slots::Agents && draw_below(6) == 0) one.departure.reason = StopReason::Stale;
+      if (slots != Slots::Agents && draw_below(6) == 0) one.stop_request.reason = StopReason::Stale;
     }
   }
 
@@ -99,7 +99,7 @@ RC_GTEST_PROP(Reconciler, StopsAsManyUnwantedInstancesAsItsTermsAllow, ()) {
   DrawnUpdate drawn;
   drawn.step();
   const auto is_unwanted = [](const Instance& one) {
-    return one.version == 1 || one.departure.is_urgent();
+    return one.version == 1 || one.stop_request.is_urgent();
   };
   for (const Instance& one : drawn.service.instances) {
     if (!is_unwanted(one)) RC_ASSERT(one.live() && !one.draining);
@@ -122,8 +122,8 @@ class ReconcilerOfJobs : public testing::Test {
 };
 
 TEST_F(ReconcilerOfJobs, KillsARunOnlyWhenItsDrainIsOverdueAndStillCountsItsResult) {
-  job().instances[0].departure = {.reason = StopReason::Drain};
-  job().instances[1].departure = {.reason = StopReason::Drain, .overdue = true};
+  job().instances[0].stop_request = {.reason = StopReason::Drain};
+  job().instances[1].stop_request = {.reason = StopReason::Drain, .overdue = true};
   step();
 
   EXPECT_FALSE(job().instances[0].is_to_be_killed());

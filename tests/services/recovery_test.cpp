@@ -17,7 +17,7 @@ ServiceSpec on_a_folder() {
 TEST(Resumption, WithWhatRunsKeepsTheFolderThatIsInUse) {
   State state;
   Service& db = ready_service(state, on_a_folder());
-  review_bindings(db);
+  reconcile_bindings(db);
   db.instances.front().ended = true;
   state.strays[Text("db.9")] = {.runs = true};
   const ChangeFacts facts{.running = {{"db.9", 1, make_ref(AgentInfo{.hostname = Text("b")})}}};

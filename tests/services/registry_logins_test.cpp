@@ -76,17 +76,17 @@ TEST_F(RegistryLogins, AnAgentThatLacksTheImageIsNotSaidToHaveAnOldOne) {
   const EndCause denied{.kind = EndCause::Kind::NoLogin, .text = "denied"};
   Instance ended = web().instances.front();
   ended.pulls = true;
-  EXPECT_TRUE(pull_otherwise(web(), ended, denied));
+  EXPECT_TRUE(try_pull_fallback(web(), ended, denied));
   ended.pulls = false;
   Instance elsewhere = ended;
   elsewhere.hostname += "2";
-  EXPECT_FALSE(pull_otherwise(web(), elsewhere, denied));
+  EXPECT_FALSE(try_pull_fallback(web(), elsewhere, denied));
   EXPECT_THAT(web().pull_warning, HasSubstr("may be old"));
   web().instances.front().agent = AgentId::from_word(99);
-  EXPECT_FALSE(pull_otherwise(web(), ended, denied));
+  EXPECT_FALSE(try_pull_fallback(web(), ended, denied));
   EXPECT_THAT(web().pull_warning, HasSubstr("may be old"));
   web().instances.front().agent = ended.agent;
-  EXPECT_FALSE(pull_otherwise(web(), ended, denied));
+  EXPECT_FALSE(try_pull_fallback(web(), ended, denied));
   EXPECT_EQ(web().pull_warning, "");
 }
 

@@ -12,7 +12,7 @@ class SharedDataTest : public ::testing::Test {
  protected:
   static ServiceSpec with_folder(const std::string& name, const std::string& of) {
     ServiceSpec spec = spec_of(name, of.empty() ? 1 : 2);
-    spec.task.container = {.data_folders = {{"files", "/srv"}}, .data_of = of};
+    spec.task.container = {.data_folders = {{"files", "/srv"}}, .data_owner = of};
     if (of.empty()) spec.task.data = {"data", 1};
     return spec;
   }

@@ -42,7 +42,7 @@ class Suspicion : public testing::Test {
   }
   void wait(Duration span) {
     now_ = now_ + span;
-    static_cast<void>(review_failures(web(), now_));
+    static_cast<void>(update_suspects(web(), now_));
   }
   std::string detail() { return status_of(state_, web()).detail; }
 
@@ -66,7 +66,7 @@ TEST_F(Suspicion, ACrashLoopOnOneAgentDelaysNoOtherAgentOfAServiceOnAllAgents) {
   EXPECT_LE(retry_time(web(), agent(2)), now_);
   crash(2);
   EXPECT_EQ(retry_time(web(), agent(2)), now_ + seconds(1));
-  EXPECT_EQ(review_failures(web(), now_), now_ + seconds(1));
+  EXPECT_EQ(update_suspects(web(), now_), now_ + seconds(1));
 }
 
 TEST_F(Suspicion, AFailedLaunchIsTheAgentsOnceTheVersionStartsElsewhere) {

@@ -20,7 +20,7 @@ struct TwoCopies {
   std::vector<DataOrder> orders{{.kind = Kind::Seal, .successor = "copy"}, {.kind = Kind::Release}};
 
   void deliver(const DataOrder order) {
-    (order.kind == Kind::Fetch || order.kind == Kind::Open ? copy : source).obey(order);
+    (order.kind == Kind::Fetch || order.kind == Kind::Open ? copy : source).apply_order(order);
     if (order.kind == Kind::Fetch && copy.may_be_filled(order.seal)) {
       const bool is_sent = source.phase == Phase::Sealed && source.seal == order.seal;
       copy_writes = is_sent ? source_writes : -1;
@@ -56,21 +56,21 @@ RC_GTEST_PROP(VolumeGuard, LetsOnlyTheLatestCopyBeUsedInAnyOrderOfOrders, ()) {
     two.deliver(
         two.orders[*rc::gen::resize(100, rc::gen::inRange<std::size_t>(0, two.orders.size()))]);
     if (two.source.phase == Phase::Retired) RC_ASSERT(two.copy_writes == two.source_writes);
-    if (two.copy.obstacle().empty()) RC_ASSERT(two.source.phase == Phase::Retired);
+    if (two.copy.wait_reason().empty()) RC_ASSERT(two.source.phase == Phase::Retired);
   }
 }
 
 TEST(VolumeGuard, ACopyFromBeforeAReleaseDoesNotTakeThePlaceOfItsSource) {
   VolumeGuard source;
-  source.obey({.kind = Kind::Seal, .successor = "copy"});
+  source.apply_order({.kind = Kind::Seal, .successor = "copy"});
   const std::uint64_t first = source.seal;
-  source.obey({.kind = Kind::Release});
-  source.obey({.kind = Kind::Seal, .successor = "copy", .hostname = "b"});
-  source.obey({.kind = Kind::Retire, .seal = first, .successor = "copy"});
+  source.apply_order({.kind = Kind::Release});
+  source.apply_order({.kind = Kind::Seal, .successor = "copy", .hostname = "b"});
+  source.apply_order({.kind = Kind::Retire, .seal = first, .successor = "copy"});
   EXPECT_EQ(source.phase, Phase::Sealed);
-  source.obey({.kind = Kind::Retire, .seal = source.seal, .successor = "copy"});
-  source.obey({.kind = Kind::Release});
-  EXPECT_EQ(source.obstacle(), "it is an old copy, as its data has moved to b");
+  source.apply_order({.kind = Kind::Retire, .seal = source.seal, .successor = "copy"});
+  source.apply_order({.kind = Kind::Release});
+  EXPECT_EQ(source.wait_reason(), "it is an old copy, as its data has moved to b");
 }
 
 }  // namespace

@@ -50,7 +50,7 @@ std::vector<LossTrial> loss_trials(const services::State& state, const ImageDoma
       if (!one.listed() || !places.contains(one.agent)) continue;
       Stake& stake = trials[places[one.agent]].stakes[service.name];
       stake.all = ++stake.instances == healthy;
-      const bool shares = !service.target.task.container.data_of.empty();
+      const bool shares = !service.target.task.container.data_owner.empty();
       if (service.has_data() || service.has_bindings() || shares) stake.data = one.hostname;
     }
   }
@@ -115,7 +115,7 @@ std::map<std::string, std::string> lose_and_recover(ClusterCopy& copy,
     const services::Service& service = *copy.state().find(one.first);
     return healthy_instances(service) >= one.second &&
            std::none_of(service.instances.begin(), service.instances.end(), [](const auto& each) {
-             return each.live() && each.departure.reason == services::StopReason::Stale;
+             return each.live() && each.stop_request.reason == services::StopReason::Stale;
            });
   };
   copy.lose(agents);

@@ -61,7 +61,8 @@ std::set<std::string> unchecked_needs(const services::Service& service,
   const services::TaskSpec& task = service.target.task;
   Needs needs;
   // A task with an image runs as the image's user, unless the task names a different user.
-  add_user(task.user.empty() && task.image.empty() ? service.usual_user : task.user, agents, needs);
+  add_user(task.user.empty() && task.image.empty() ? service.default_user : task.user, agents,
+           needs);
   add_secrets(task.environment, needs);
   add_paths(task, needs);
   add_rights(task.container, needs);

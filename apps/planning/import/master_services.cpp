@@ -29,7 +29,7 @@ std::uint32_t count_in_page(Json object, std::string_view key) {
 bool read_needed_abilities(Json entry, std::string_view key, std::vector<services::Ability>& to) {
   const auto known = services::ability_traits();
   for (const std::string& word : texts_in(entry, key)) {
-    const auto found = std::ranges::find(known, word, &services::AbilityTraits::word);
+    const auto found = std::ranges::find(known, word, &services::AbilityTraits::name);
     if (found == known.end()) return false;
     to.push_back(found->ability);
   }
@@ -38,15 +38,15 @@ bool read_needed_abilities(Json entry, std::string_view key, std::vector<service
 
 // Reads a service's placement terms. Returns nullopt if this release does not understand all of the
 // entry.
-std::optional<services::PlacementTerms> read_placement_terms(Json entry) {
-  services::PlacementTerms terms{.spread = text_in(entry, "spread"),
-                                 .spread_max = count_in_page(entry, "spread_max"),
-                                 .everywhere = is_set(entry, "everywhere"),
-                                 .stops_first = is_set(entry, "stops_first"),
-                                 .bound = is_set(entry, "bound"),
-                                 .mixed_versions = is_set(entry, "mixed_versions"),
-                                 .user = text_in(entry, "user"),
-                                 .unchecked = texts_in(entry, "unchecked")};
+std::optional<services::PlacementSettings> read_placement_terms(Json entry) {
+  services::PlacementSettings terms{.spread = text_in(entry, "spread"),
+                                    .spread_max = count_in_page(entry, "spread_max"),
+                                    .everywhere = is_set(entry, "everywhere"),
+                                    .stops_first = is_set(entry, "stops_first"),
+                                    .is_bound = is_set(entry, "bound"),
+                                    .mixed_versions = is_set(entry, "mixed_versions"),
+                                    .user = text_in(entry, "user"),
+                                    .unchecked = texts_in(entry, "unchecked")};
   Re2Matchers matchers;
   for (const std::string& text : texts_in(entry, "constraints")) {
     auto condition = placement::parse_condition(text, matchers);
@@ -62,7 +62,7 @@ std::optional<services::PlacementTerms> read_placement_terms(Json entry) {
 }
 
 std::string lacking_ability_attribute(services::Ability ability) {
-  return "lacks-" + std::string(services::traits_of(ability).word);
+  return "lacks-" + std::string(services::traits_of(ability).name);
 }
 
 std::string lacking_port_attribute(std::uint32_t port) {
@@ -80,13 +80,13 @@ placement::Selector instances_of_service(const MasterServices::Service& service)
           {kNamespaceLabel, ConditionTest::Equals, false, service.space}};
 }
 
-bool is_planned_to_start_first(const services::PlacementTerms& terms) {
+bool is_planned_to_start_first(const services::PlacementSettings& terms) {
   return plans_start_first(terms.stops_first, terms.spread, terms.spread_max);
 }
 
 void note_service_losses(const MasterServices::Service& service, bool knows_abilities,
                          ClusterSnapshot& into) {
-  const services::PlacementTerms& terms = service.terms;
+  const services::PlacementSettings& terms = service.terms;
   const auto lose = [&](const std::string& text, Errs errs) {
     into.lose(text, name_with_namespace(service), {errs, service.instances});
   };
@@ -100,7 +100,7 @@ void note_service_losses(const MasterServices::Service& service, bool knows_abil
          Errs::Pessimistic);
   }
   // The service's instances never move to another agent, so the losses below do not apply.
-  if (terms.bound && !terms.everywhere) return;
+  if (terms.is_bound && !terms.everywhere) return;
   if (!knows_abilities && !(terms.needs.empty() && terms.needs_without_docker.empty()))
     lose("left out the abilities that services require of agents", Errs::Optimistic);
   for (const std::string& key : terms.unchecked)
@@ -169,7 +169,7 @@ void MasterServices::avoid_unable_agents(const Service& service, placement::Rule
 }
 
 void MasterServices::add_instance(Service& service, SeenTask& task, ClusterSnapshot& into) {
-  const services::PlacementTerms& terms = service.terms;
+  const services::PlacementSettings& terms = service.terms;
   if (service.instances++ == 0) {
     placement::Rules set{
         .name = service.space + "." + service.name,
@@ -201,7 +201,7 @@ void MasterServices::add_instance(Service& service, SeenTask& task, ClusterSnaps
   task.rules = service.rules;
   // A service with `instances: all` is not bound to its volumes: an instance ends with its agent,
   // and a new agent gets new data.
-  task.has_volume = terms.bound && !terms.everywhere;
+  task.has_volume = terms.is_bound && !terms.everywhere;
 }
 
 void MasterServices::add_ports(const std::string& ports, const Service* service,
@@ -211,7 +211,7 @@ void MasterServices::add_ports(const std::string& ports, const Service* service,
   if (service != nullptr) {
     for (const std::uint32_t port : service->terms.fixed_ports)
       held.subtract(Ranges({{port, port}}));
-    if (!held.empty() && !service->terms.bound)
+    if (!held.empty() && !service->terms.is_bound)
       into.lose("left out the ports of tasks", task.name, {Errs::Optimistic, 1});
   }
   for (const std::uint32_t port : fixed_ports_) {

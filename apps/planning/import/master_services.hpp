@@ -36,7 +36,7 @@ class MasterServices {
   struct Service {
     std::string space;
     std::string name;
-    services::PlacementTerms terms;
+    services::PlacementSettings terms;
     std::uint32_t at_least = 0;  // The number of healthy instances that a drain must leave running.
     std::uint32_t healthy = 0;
     // The number of instances that have been added to the snapshot so far.

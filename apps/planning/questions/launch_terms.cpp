@@ -38,7 +38,7 @@ std::uint32_t LaunchTerms::kind_of_instance(const FrameworkSpec& framework, cons
   services::Service service;
   service.target.task = spec->task;
   service.terms = spec->terms;
-  const bool bound = services::placement_terms_of(service)->bound && !spec->terms.everywhere;
+  const bool bound = services::placement_terms_of(service)->is_bound && !spec->terms.everywhere;
   const auto [known, added] = services_.try_emplace({name, bound ? agent : kNowhere});
   if (!added) return known->second;
   placement::Rules rules = services::rules_of(name, spec->task);

@@ -46,7 +46,7 @@ Quantities held_by(const TaskInfo& task) {
 bool can_run_anywhere(const services::Service& service, const services::TaskSpec& task) {
   const auto is_fixed = [](const services::Port& port) { return port.host != 0; };
   return !service.has_slots() && task.constraints.empty() && task.spread_max == 0 &&
-         task.container.data_of.empty() &&
+         task.container.data_owner.empty() &&
          std::none_of(task.ports.begin(), task.ports.end(), is_fixed) &&
          services::resources_of(task).scalars().get(KnownName::Disk) == Quantity{};
 }

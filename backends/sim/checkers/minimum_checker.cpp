@@ -48,7 +48,7 @@ void MinimumChecker::check_preemption(const Text& victim, NodeId master, Time no
   std::uint32_t others = 0;
   bool serves = false;
   for (const services::Instance& one : service.instances) {
-    if (one.task == victim) serves = one.reliable() && !one.checked;
+    if (one.task == victim) serves = one.is_reliable() && !one.checked;
     others += victims_.contains(one.task) ? 0U : 1U;
   }
   if (!serves || others >= least) return;

@@ -112,14 +112,14 @@ void RouteChecker::check_kill(const Text& task, Time now) {
   const auto found = members_.find(task);
   if (instance == nullptr || found == members_.end()) return;
   Member& member = found->second;
-  const bool is_in_order =
-      instance->healthy && instance->failed_checks == 0 && !instance->end && !instance->given_up();
+  const bool is_in_order = instance->healthy && instance->failed_checks == 0 && !instance->end &&
+                           !instance->is_abandoned();
   if (std::exchange(member.killed, true) || !is_in_order || !member.runs) return;
   const std::vector<SimRouters::Router>& routers = routers_.routers();
   for (std::uint32_t agent = 0; agent < routers.size(); ++agent) {
     const SimRouters::Router& router = routers[agent];
     if (router.connected_since >= std::min(member.leaves_since, now) ||
-        router.behind_since <= now - services::NetworkTables::kPatience ||
+        router.behind_since <= now - services::NetworkTables::kAnswerTimeout ||
         !leads_to(router, services::service_of(task), member.address))
       continue;
     return violated(now, node_,
@@ -165,7 +165,7 @@ void RouteChecker::check_tables(Time now) {
 // runs in the same rounds in which the routers probe, so it sees the same outages as they do.
 void RouteChecker::check_paths(Time now) {
   if (now < next_path_look_) return;
-  next_path_look_ = now + services::PeerLiveness::kRound;
+  next_path_look_ = now + services::PeerLiveness::kProbeInterval;
   for (std::uint32_t agent = 0; agent < outages_.size(); ++agent) {
     const SimRouters::Router& router = routers_.routers()[agent];
     auto& outages = outages_[agent];

@@ -9,7 +9,7 @@
 //      computer. This rule also holds during faults, and while there is no leader.
 //
 // Rule 3 ignores an agent that connected after the instance began to drain, and an agent that has
-// not confirmed its table within NetworkTables::kPatience.
+// not confirmed its table within NetworkTables::kAnswerTimeout.
 #pragma once
 
 #include <map>

@@ -24,10 +24,11 @@ std::int64_t fewest_healthy(const services::Service& service, const Text& task) 
   for (const services::Instance& one : service.instances) {
     if (one.task != task) continue;
     // An overdue drain stops waiting for a replacement, so only `at_least` still applies.
-    if (one.departure.reason == services::StopReason::Drain && one.departure.overdue) fewest = 0;
-    if (one.departure.forced) return fewest;
+    if (one.stop_request.reason == services::StopReason::Drain && one.stop_request.overdue)
+      fewest = 0;
+    if (one.stop_request.forced) return fewest;
   }
-  for (const auto& [agent, vacancy] : service.progress.vacancies) fewest -= vacancy.passed ? 1 : 0;
+  for (const auto& [agent, vacancy] : service.progress.vacancies) fewest -= vacancy.skipped ? 1 : 0;
   return std::max(fewest, at_least);
 }
 
@@ -41,7 +42,7 @@ bool is_surplus(const services::Service& service, const Text& task) {
         return true;
     }
     if (service.has_data() || service.has_bindings()) return one.index >= service.terms.instances;
-    return service.terms.everywhere && one.departure.reason == services::StopReason::Drain;
+    return service.terms.everywhere && one.stop_request.reason == services::StopReason::Drain;
   }
   return false;
 }
@@ -189,7 +190,7 @@ void ServiceChecker::launches(const TaskInfo& info, Time now) {
     if (one.task == info.name && service->has_bindings()) task->second.folder = one.index;
   }
   std::int64_t most = terms.job
-                          ? services::run_width(*service)
+                          ? services::parallelism_of(*service)
                           : terms.instances + (service->stops_first() ? 0 : terms.update.at_once) +
                                 service->canaries();
   if (service->has_bindings()) return;  // launched() checks the services that have bindings.

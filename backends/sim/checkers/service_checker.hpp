@@ -3,7 +3,7 @@
 //
 //   1. The framework launches a task only for a service or a job that is wanted.
 //   2. After a launch, a service has at most `instances + at_once` tasks, and a job has no more
-//      tasks than may run at the same time (see run_width()).
+//      tasks than may run at the same time (see parallelism_of()).
 //   3. After the kill of a healthy task, the number of other healthy tasks is at least
 //      `instances - unavailable`, and also at least `at_least`.
 //   4. With `order: stop_first`, the limit of rule 2 is only `instances`. An instance that is bound

@@ -34,7 +34,7 @@ class BookedServices final : public services::AgentRules {
   [[nodiscard]] Ref<AgentInfo> labelled(const AgentInfo& agent) const override {
     return labelled_agents_[book_.site(agent.hostname)];
   }
-  [[nodiscard]] bool closed(const AgentInfo& agent) const override {
+  [[nodiscard]] bool forbids_all(const AgentInfo& agent) const override {
     return book_.most(0, book_.site(agent.hostname)) == 0;
   }
   [[nodiscard]] std::string violation(const services::Service& service,
@@ -44,14 +44,14 @@ class BookedServices final : public services::AgentRules {
     const auto found = book_.rule_index().violation(kind, site);
     return found ? book_.rule_index().explain(*found, kind, site) : "";
   }
-  [[nodiscard]] std::optional<std::vector<ConstraintGroup>> groups(
+  [[nodiscard]] std::optional<std::vector<ConstraintGroup>> constraint_groups(
       const services::Service& service, const std::function<bool(const AgentInfo&)>& suits,
       Time now) const override {
     const std::uint32_t kind = kind_of(service);
     std::vector<bool> open(book_.sites());
     for (std::uint32_t at = 0; at < open.size(); ++at)
       open[at] = book_.allows(kind, at) && suits(*labelled_agents_[at]);
-    const Duration turn = services::OfferRequests::kLookPauseMax + book_.turn();
+    const Duration turn = services::OfferRequests::kScanPauseMax + book_.turn();
     return book_.choice(open, static_cast<std::uint64_t>(now.ns / turn.ns)).groups;
   }
 

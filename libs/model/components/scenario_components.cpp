@@ -68,7 +68,7 @@ struct ServicesProcess final : Scheduler {
         event.as<MessageToFramework>().executor.view() == SimulatedServices::kDataAnswer) {
       const auto answer = services::from_data_bytes<services::DataAnswer>(
           event.as<MessageToFramework>().data.view());
-      return answer ? services_policy.hear(*answer) : void();
+      return answer ? services_policy.on_answer(*answer) : void();
     }
     const bool was_subscribed = driver.subscribed();
     if (event.body.is<Alarm>() &&

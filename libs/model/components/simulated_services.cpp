@@ -45,11 +45,11 @@ SimulatedServices& SimulatedServices::of(const ScenarioComponents& cast) {
 }
 
 // A simulated process does not retry after the master refuses its subscription. The retry pause
-// therefore never applies, and next() can be called with a time of zero.
+// therefore never applies, and should_subscribe() can be called with a time of zero.
 Ref<FrameworkInfo> SimulatedServices::subscription_info(const FrameworkInfo& base_info,
                                                         const services::State& state) {
   if (subscription_) {
-    static_cast<void>(subscription_->next(state, Time{}));
+    static_cast<void>(subscription_->should_subscribe(state, Time{}));
     return subscription_->info();
   }
   // Real hosts apply the first change before they subscribe. Here the policy applies it later, so
@@ -58,7 +58,7 @@ Ref<FrameworkInfo> SimulatedServices::subscription_info(const FrameworkInfo& bas
   unwrap(services::make_change(remaining_changes_.front(), wanted));
   subscription_ = std::make_shared<services::FrameworkSubscription>(
       services::FrameworkSubscription::Options{.info = base_info});
-  const bool subscribes = subscription_->next(wanted, Time{});
+  const bool subscribes = subscription_->should_subscribe(wanted, Time{});
   CHECK(subscribes);
   return subscription_->info();
 }

@@ -24,7 +24,7 @@ std::map<std::string, services::DataVolume::Phase> volume_phases(const services:
   return phases;
 }
 
-bool is_out_of_reach(const services::Instance& one) { return one.is_away(); }
+bool is_out_of_reach(const services::Instance& one) { return one.is_unreachable(); }
 
 }  // namespace
 
@@ -125,13 +125,14 @@ std::map<std::string, services::Change> SimulatedTeam::repairs(const services::S
     for (const services::DataVolume& copy : service.copies) {
       const bool is_restored =
           !state.gaps.empty() && copy.phase == services::DataVolume::Phase::Deleting;
-      if (!erased_.contains(copy.hostname) && !is_restored && copy.leftover.empty()) continue;
+      if (!erased_.contains(copy.hostname) && !is_restored && copy.erase_failure.empty()) continue;
       needed[copy.mark] = {.kind = Asked::ForgetData,
                            .subjects = {{.name = service.name, .index = copy.index, .old = true}}};
     }
     for (const services::DataVolume& volume : service.volumes) {
       const bool is_restored = !state.gaps.empty() && deleted_.contains(volume.mark);
-      if (!erased_.contains(volume.hostname) && !is_restored && volume.leftover.empty()) continue;
+      if (!erased_.contains(volume.hostname) && !is_restored && volume.erase_failure.empty())
+        continue;
       const auto uses = [&](const auto& one) { return one.live() && one.index == volume.index; };
       if (std::any_of(service.instances.begin(), service.instances.end(), uses)) continue;
       needed[volume.mark] = {.kind = Asked::ForgetData,

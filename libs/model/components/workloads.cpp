@@ -176,7 +176,7 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
             services::AgentTimeouts{settings.agent_ping_timeout * settings.max_agent_ping_timeouts,
                                     settings.agent_reregister_timeout}),
         std::make_shared<Re2Matchers>());
-    if (classes.rules() != nullptr) policy->obey(booked_services(*classes.rules()));
+    if (classes.rules() != nullptr) policy->set_rules(booked_services(*classes.rules()));
     return policy;
   }
   CustomPolicy custom = custom_policy_of(spec);

@@ -161,7 +161,7 @@ class ContainerSettingsBuilder {
       }
       to_.data_folders.push_back({name, path, read_only});
     }
-    to_.data_of = data.of();
+    to_.data_owner = data.of();
   }
 
   void add_tmpfs() {

@@ -18,7 +18,7 @@ struct NameKey {
   const char* expected;
 };
 
-bool is_extra_host(std::string_view text) { return services::extra_host_in(text).has_value(); }
+bool is_extra_host(std::string_view text) { return services::parse_extra_host(text).has_value(); }
 
 }  // namespace
 
@@ -43,7 +43,7 @@ void build_service_names(const scenario::ServiceOrJob& from, bool has_namespace,
   for (const std::string& text :
        read({"extra_hosts", from.extra_hosts(), is_extra_host,
              "NAME=ADDRESS or NAME=host-gateway, as in printer=192.0.2.7"})) {
-    if (auto host = services::extra_host_in(text)) to.extra_hosts.push_back(*std::move(host));
+    if (auto host = services::parse_extra_host(text)) to.extra_hosts.push_back(*std::move(host));
   }
   to.dns = read({"dns", from.dns(), services::is_ip_address, "an address such as 192.0.2.53"});
   to.dns_search = read(

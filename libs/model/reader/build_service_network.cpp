@@ -21,7 +21,7 @@ std::vector<services::PublishedPort> build_published(const scenario::ServiceOrJo
                          .to = static_cast<std::uint16_t>(one.to() == 0 ? one.port() : one.to()),
                          .udp = one.protocol() == scenario::Port::UDP,
                          .loopback = one.loopback(),
-                         .keeps_client = one.keep_client_address()});
+                         .keeps_client_ip = one.keep_client_address()});
     if (keys.insert(published.back().key()).second) continue;
     building.refuse(one, "port",
                     "the port " + services::port_text(published.back().key()) +
@@ -69,7 +69,7 @@ void build_private_ports(const scenario::ServiceOrJob& from, const Building& bui
 template <class Message>
 std::vector<std::string> build_aliases(const Message& from, const Building& building) {
   for (int i = 0; i < from.aliases_size(); ++i) {
-    if (services::is_network_name(from.aliases(i)) && services::ip_in(from.aliases(i)) == 0)
+    if (services::is_network_name(from.aliases(i)) && services::parse_ip(from.aliases(i)) == 0)
       continue;
     building.findings.refuse(building.places.of_item(from, "aliases", i),
                              "the alias is " + quote_input(from.aliases(i)) +
@@ -143,7 +143,7 @@ void build_service_network(const scenario::ServiceOrJob& from, bool is_private,
                         " in a file with private_network; expected host, or no network");
   }
   spec.terms.aliases = build_aliases(from, building);
-  spec.terms.allowed = build_namespaces(from, "allow", from.allow(), building);
+  spec.terms.allowed_namespaces = build_namespaces(from, "allow", from.allow(), building);
   spec.terms.calls = build_namespaces(from, "calls", from.calls(), building);
   spec.terms.networks = build_joined_networks(from, building);
   spec.terms.published = build_published(from, building);

@@ -156,7 +156,7 @@ std::vector<services::Volume> build_volumes(const scenario::ServiceOrJob& from,
 // specify is left at 0, which means that the value from the image's HEALTHCHECK applies.
 services::Health build_image_health(const scenario::ServiceOrJob& service,
                                     const Building& building) {
-  using OfImage = services::Health::OfImage;
+  using OfImage = services::Health::ImageCheck;
   const scenario::Health& from = service.health();
   if (service.image().empty())
     building.refuse(from, {}, "the service has no image with a HEALTHCHECK; expected an image");
@@ -167,7 +167,7 @@ services::Health build_image_health(const scenario::ServiceOrJob& service,
                     key + " has no effect with " + (from.image() ? "image" : "disable") +
                         "; expected only one of them");
   }
-  if (from.disable()) return {.of_image = OfImage::Disabled};
+  if (from.disable()) return {.image_check = OfImage::Disabled};
   const auto named = [&](const char* key, std::int64_t value) {
     return building.places.given(from, key) ? value : 0;
   };
@@ -175,7 +175,7 @@ services::Health build_image_health(const scenario::ServiceOrJob& service,
           .timeout = nanoseconds(named("timeout", from.timeout())),
           .grace = nanoseconds(named("grace", from.grace())),
           .failures_max = static_cast<std::uint32_t>(named("failures", from.failures())),
-          .of_image = OfImage::Used,
+          .image_check = OfImage::Used,
           .grace_interval = nanoseconds(from.grace_interval())};
 }
 

@@ -234,7 +234,7 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
   if (!building.findings.any()) check_dependencies(definitions, stack, building);
   if (!building.findings.any()) check_uses(from, building);
   for (const services::ServiceSpec& spec : stack.services) {
-    const std::string& owner = spec.task.container.data_of;
+    const std::string& owner = spec.task.container.data_owner;
     if (owner.empty() || building.findings.any()) continue;
     const auto found = std::ranges::find(stack.services, owner, &services::ServiceSpec::name);
     // The owner of the data need not be in this file. It can be a service that is already deployed.

@@ -50,10 +50,10 @@ enum class Ability : std::uint8_t {
 
 struct AbilityTraits {
   Ability ability;
-  std::string_view word;  // The name of the ability in reports.
+  std::string_view name;  // The name of the ability in reports.
   // The words that follow an agent's name in a message if the agent lacks the ability, such as `has
   // no Docker` in `n1 has no Docker`.
-  std::string_view lack;
+  std::string_view lack_text;
 };
 
 // Returns the traits of all abilities, in the order of the enum Ability.
@@ -75,7 +75,8 @@ struct Abilities {
   // The user that the agent runs as. The agent can always run tasks as this user.
   std::string user = {};
 
-  // Records whether the agent has the ability. If `is_present` is false, `lack` gives the reason.
+  // Records whether the agent has the ability. If `is_present` is false, `lack_text` gives the
+  // reason.
   void note(Ability ability, bool is_present, Lack lack);
 
   friend bool operator==(const Abilities&, const Abilities&) = default;

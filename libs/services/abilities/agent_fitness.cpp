@@ -28,7 +28,7 @@ bool AgentFitness::is_awaited(AgentId agent) const {
          has_essential_needs(service_, task_);
 }
 
-Misfit AgentFitness::misfit_of(AgentId agent) const {
+UnfitReason AgentFitness::unfit_reason(AgentId agent) const {
   const KeyNeed* const missing = find(agent).missing;
   CHECK(missing != nullptr);
   auto [why, remedy] = describe_lack(*missing, task_, *cluster_->find(agent));
@@ -40,10 +40,10 @@ Misfit AgentFitness::misfit_of(AgentId agent) const {
     // reason why the instance waits.
     remedy.clear();
   }
-  return {Misfit::Kind::Ability, std::move(why), std::move(remedy)};
+  return {UnfitReason::Kind::Ability, std::move(why), std::move(remedy)};
 }
 
-bool AgentFitness::has_better(AgentId agent) const {
+bool AgentFitness::has_better_agent(AgentId agent) const {
   const Fitness fitness = find(agent);
   return best_ != UINT32_MAX && (fitness.missing != nullptr || fitness.unmet > best_);
 }

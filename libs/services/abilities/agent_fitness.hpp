@@ -21,13 +21,13 @@ class AgentFitness {
   [[nodiscard]] bool is_unable(AgentId agent) const { return find(agent).missing != nullptr; }
   // Returns a description of the ability that the agent lacks. is_unable() must be true for the
   // agent.
-  [[nodiscard]] Misfit misfit_of(AgentId agent) const;
+  [[nodiscard]] UnfitReason unfit_reason(AgentId agent) const;
   // Returns the non-essential needs of the task that the agent does not meet, as the bit set
   // Fitness::unmet.
-  [[nodiscard]] std::uint32_t unmet(AgentId agent) const { return find(agent).unmet; }
+  [[nodiscard]] std::uint32_t unmet_needs(AgentId agent) const { return find(agent).unmet; }
   // Returns true if the cluster has another agent that can run the task and suits it better than
   // this agent.
-  [[nodiscard]] bool has_better(AgentId agent) const;
+  [[nodiscard]] bool has_better_agent(AgentId agent) const;
 
  private:
   [[nodiscard]] Fitness find(AgentId agent) const;

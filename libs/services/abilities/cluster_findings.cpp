@@ -20,14 +20,14 @@ namespace meseta::services {
 namespace {
 
 constexpr std::size_t kLacksShownMax = 3;
-constexpr Duration kOfferPatience = seconds(4);
+constexpr Duration kOfferTimeout = seconds(4);
 // How long after an offer it can take until the scheduler learns how much of a limit is in use.
 constexpr Duration kLimitsLag = seconds(2);
 
-std::uint32_t bits_of(KeyNeed::Weight weight) {
+std::uint32_t bits_of(KeyNeed::Importance weight) {
   std::uint32_t bits = 0;
   for (std::size_t row = 0; row < key_needs().size(); ++row)
-    bits |= key_needs()[row].weight == weight ? 1U << row : 0U;
+    bits |= key_needs()[row].importance == weight ? 1U << row : 0U;
   return bits;
 }
 
@@ -39,7 +39,7 @@ struct Shortfall {
 
 Condition describe_shortfall(const Service& service, const KeyNeed& need, const Shortfall& found,
                              const ClusterAbilities& cluster) {
-  const bool is_limit = need.weight == KeyNeed::Weight::Limit;
+  const bool is_limit = need.importance == KeyNeed::Importance::Limit;
   const std::string key(need.key);
   const std::string restart = "`meseta restart " + service.name + "`";
   const std::string beginning =
@@ -117,8 +117,9 @@ std::optional<Condition> find_missing_ability(const Service& service,
   return found;
 }
 
-std::optional<Condition> find_unable_home(const Service& service, const ClusterAbilities& cluster,
-                                          const std::function<bool(AgentId)>& may_match) {
+std::optional<Condition> find_unfit_bound_agent(const Service& service,
+                                                const ClusterAbilities& cluster,
+                                                const std::function<bool(AgentId)>& may_match) {
   const TaskSpec& task = service.target.task;
   for (const Instance& one : service.instances) {
     const Abilities* const agent = one.live() ? cluster.find(one.agent) : nullptr;
@@ -136,9 +137,9 @@ std::optional<Condition> find_unable_home(const Service& service, const ClusterA
   return std::nullopt;
 }
 
-std::vector<Condition> review_limits(Service& service, const ClusterAbilities& cluster) {
-  static const std::uint32_t kLimits = bits_of(KeyNeed::Weight::Limit);
-  static const std::uint32_t kWanted = bits_of(KeyNeed::Weight::Wanted);
+std::vector<Condition> find_unenforced_limits(Service& service, const ClusterAbilities& cluster) {
+  static const std::uint32_t kLimits = bits_of(KeyNeed::Importance::Limit);
+  static const std::uint32_t kWanted = bits_of(KeyNeed::Importance::Wanted);
   // A cache of the unmet needs, keyed by the agent's group, the version, and whether the instance
   // runs in Docker.
   std::map<std::tuple<std::size_t, std::uint32_t, bool>, std::uint32_t> known;
@@ -212,11 +213,12 @@ std::optional<Condition> find_exceeded_limit(const Quantities& needs, const std:
 
 // An instance can use resources that are reserved for its role even if the quota is used up. So if
 // offers were rejected, the quota is blamed only if at least one of them was too small.
-std::optional<Condition> why_limit_stops(const Service& service, std::span<const QuotaLimit> quotas,
-                                         const Owner& owner) {
+std::optional<Condition> find_blocking_limit(const Service& service,
+                                             std::span<const QuotaLimit> quotas,
+                                             const Owner& owner) {
   const Version* const version = service.terms.job ? &service.target : launched_version(service);
   if (service.unplaced == 0 || version == nullptr ||
-      (!service.misfits.empty() && !has_misfit(service, Misfit::Kind::Resources)))
+      (!service.unfit_reasons.empty() && !has_unfit_reason(service, UnfitReason::Kind::Resources)))
     return std::nullopt;
   const TaskSpec& task = version->task;
   auto found = find_exceeded_limit(needs_of_next_instance(service, task), task.role, quotas, owner);
@@ -224,9 +226,9 @@ std::optional<Condition> why_limit_stops(const Service& service, std::span<const
   return found;
 }
 
-void watch_limits(Service& service, std::span<const QuotaLimit> quotas, const Owner& owner,
-                  Time now) {
-  const bool may_be_cut = has_misfit(service, Misfit::Kind::Resources) &&
+void update_limits_wait(Service& service, std::span<const QuotaLimit> quotas, const Owner& owner,
+                        Time now) {
+  const bool may_be_cut = has_unfit_reason(service, UnfitReason::Kind::Resources) &&
                           std::ranges::any_of(quotas, [&](const QuotaLimit& one) {
                             return applies_to(one, service.target.task.role, owner);
                           });
@@ -236,18 +238,18 @@ void watch_limits(Service& service, std::span<const QuotaLimit> quotas, const Ow
   if (service.progress.awaits_limits) service.due = std::min(service.due, since + kLimitsLag);
 }
 
-std::optional<Condition> watch_offers(Service& service, Time now) {
-  const bool is_unexplained = service.unplaced > 0 && service.misfits.empty() &&
+std::optional<Condition> check_missing_offers(Service& service, Time now) {
+  const bool is_unexplained = service.unplaced > 0 && service.unfit_reasons.empty() &&
                               service.waits.empty() &&
                               !has_condition(service.findings, ConditionKind::NoAbleAgent) &&
                               !has_condition(service.findings, ConditionKind::Quota);
   Time& since = service.progress.unoffered_since;
   since = is_unexplained ? std::min(since, now) : kTimeMax;
   if (!is_unexplained) return std::nullopt;
-  if (now >= since + kOfferPatience)
+  if (now >= since + kOfferTimeout)
     return Condition{ConditionKind::NoRoom, "no room: the master sends no offers for it",
                      "see `meseta why " + service.name + "`"};
-  service.due = std::min(service.due, since + kOfferPatience);
+  service.due = std::min(service.due, since + kOfferTimeout);
   return std::nullopt;
 }
 

@@ -22,15 +22,15 @@ struct Owner;
 // For a service whose instances are tied to particular agents, returns a condition if one of these
 // agents cannot run the target version. `may_match` must return whether an agent can meet the
 // constraints of the target version.
-[[nodiscard]] std::optional<Condition> find_unable_home(
+[[nodiscard]] std::optional<Condition> find_unfit_bound_agent(
     const Service& service, const ClusterAbilities& cluster,
     const std::function<bool(AgentId)>& may_match);
 
 // Returns a condition for each key of the service that is not enforced for some instance. It also
 // records in each instance which limits the instance runs without, because an agent cannot add a
 // limit to a running task.
-[[nodiscard]] std::vector<Condition> review_limits(Service& service,
-                                                   const ClusterAbilities& cluster);
+[[nodiscard]] std::vector<Condition> find_unenforced_limits(Service& service,
+                                                            const ClusterAbilities& cluster);
 
 // Returns the scalar resources that the service's next instance needs, including the disk for its
 // volume if the volume must still be created.
@@ -46,19 +46,19 @@ struct Owner;
 
 // Returns a condition if the service lacks an instance, and launching that instance would exceed a
 // quota or the limit of the owner's team.
-[[nodiscard]] std::optional<Condition> why_limit_stops(const Service& service,
-                                                       std::span<const QuotaLimit> quotas,
-                                                       const Owner& owner);
+[[nodiscard]] std::optional<Condition> find_blocking_limit(const Service& service,
+                                                           std::span<const QuotaLimit> quotas,
+                                                           const Owner& owner);
 
 // Sets Progress::awaits_limits for a short time after a service that has a quota or a team's limit
 // begins to get offers that are too small. The limit may be the cause although `quotas` does not
 // show that yet, so no agent is blamed during that time.
-void watch_limits(Service& service, std::span<const QuotaLimit> quotas, const Owner& owner,
-                  Time now);
+void update_limits_wait(Service& service, std::span<const QuotaLimit> quotas, const Owner& owner,
+                        Time now);
 
 // Returns a condition if the service has lacked an instance for several seconds without any known
 // reason, because it has received no offer at all. Call this function after the service's other
 // findings have been computed.
-[[nodiscard]] std::optional<Condition> watch_offers(Service& service, Time now);
+[[nodiscard]] std::optional<Condition> check_missing_offers(Service& service, Time now);
 
 }  // namespace meseta::services

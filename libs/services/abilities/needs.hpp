@@ -21,7 +21,7 @@ struct KeyNeed {
   // Says how important a need is. If the need is Essential, an agent without the ability gets no
   // instance. Otherwise such an agent is only ranked lower than the agents that have the ability
   // and whose places have equally many instances.
-  enum class Weight : std::uint8_t {
+  enum class Importance : std::uint8_t {
     Essential,
     // An instance that starts on an agent without the ability shows a warning for as long as the
     // instance runs.
@@ -29,7 +29,7 @@ struct KeyNeed {
     Wanted,     // An instance shows a warning for as long as its agent lacks the ability.
     Preferred,  // An instance on an agent without the ability shows no warning.
   };
-  struct Question {
+  struct Query {
     const Service& service;
     const TaskSpec& task;
     const Abilities& agent;
@@ -38,9 +38,9 @@ struct KeyNeed {
   // The key as users write it in a services file. Empty if every service has this need.
   std::string_view key;
   Ability ability;
-  Weight weight;
+  Importance importance;
   bool met_by_docker;  // True if a task that runs in Docker does not need the ability.
-  bool (*applies)(const Question&);
+  bool (*applies)(const Query&);
 };
 
 [[nodiscard]] std::span<const KeyNeed> key_needs();
@@ -59,10 +59,10 @@ struct Fitness {
   // If two agents can both run the task, the agent with the lower value is preferred.
   std::uint32_t unmet = 0;
 };
-[[nodiscard]] Fitness fitness_of(const KeyNeed::Question& question);
+[[nodiscard]] Fitness fitness_of(const KeyNeed::Query& question);
 // Returns how well the agent suits an instance that has already been launched, for which it is
 // known whether it runs in Docker.
-[[nodiscard]] Fitness fitness_of(const KeyNeed::Question& question, bool in_docker);
+[[nodiscard]] Fitness fitness_of(const KeyNeed::Query& question, bool in_docker);
 
 // Returns true if the task needs an ability that some agents may lack, and cannot run without that
 // ability.

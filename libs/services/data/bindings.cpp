@@ -7,7 +7,7 @@ namespace meseta::services {
 
 namespace {
 
-auto place_among_bindings(Service& service, std::uint32_t index) {
+auto binding_position(Service& service, std::uint32_t index) {
   return std::partition_point(service.bindings.begin(), service.bindings.end(),
                               [&](const Binding& one) { return one.index < index; });
 }
@@ -31,14 +31,14 @@ std::uint32_t index_for(Service& service, const Instance& instance,
 }  // namespace
 
 Binding* binding_of(Service& service, std::uint32_t index) {
-  const auto found = place_among_bindings(service, index);
+  const auto found = binding_position(service, index);
   return found != service.bindings.end() && found->index == index ? &*found : nullptr;
 }
 
 void bind(Service& service, const Instance& instance) {
   Binding* binding = binding_of(service, instance.index);
   if (binding == nullptr)
-    binding = &*service.bindings.emplace(place_among_bindings(service, instance.index));
+    binding = &*service.bindings.emplace(binding_position(service, instance.index));
   *binding = {.index = instance.index,
               .agent = instance.agent,
               .hostname = instance.hostname,
@@ -47,14 +47,14 @@ void bind(Service& service, const Instance& instance) {
               .used = binding->used || may_have_started(instance)};
 }
 
-void review_bindings(Service& service) {
+void reconcile_bindings(Service& service) {
   if (!service.has_bindings() || (service.removed && service.instances.empty()))
     return service.bindings.clear();
   std::set<std::uint32_t> taken;
   std::vector<Instance*> unbound;
   for (Instance& one : service.instances) {
     // This task was dropped from the state earlier and is being killed, so it gets no binding.
-    if (one.given_up()) continue;
+    if (one.is_abandoned()) continue;
     Binding* const binding = binding_of(service, one.index);
     if (binding != nullptr && binding->hostname == one.hostname && taken.insert(one.index).second) {
       binding->used = binding->used || may_have_started(one);

@@ -15,6 +15,6 @@ void bind(Service& service, const Instance& instance);
 // Creates bindings for instances that were launched before the service had `order: stop_first`.
 // Drops all bindings if the service does not need bindings any more, or has been taken down and has
 // no instances left.
-void review_bindings(Service& service);
+void reconcile_bindings(Service& service);
 
 }  // namespace meseta::services

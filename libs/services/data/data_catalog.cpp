@@ -7,7 +7,7 @@ std::vector<DataMount> mounts_of(const std::string& service, const TaskSpec& tas
   std::vector<DataMount> all;
   if (!task.data.empty() && container.data_folders.empty())
     all.push_back({{service, ""}, task.data.path});
-  const std::string& owner = container.data_of.empty() ? service : container.data_of;
+  const std::string& owner = container.data_owner.empty() ? service : container.data_owner;
   for (const Volume& one : container.data_folders)
     all.push_back({{owner, one.host}, one.inner, one.read_only});
   for (const auto& [other, one] : container.other_data)

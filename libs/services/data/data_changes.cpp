@@ -20,7 +20,7 @@ Result<std::string> forget_bindings(Service& service, const Change::Subject& sub
     return subject.index.value_or(one.index) == one.index;
   };
   for (const Instance& one : service.instances) {
-    if (!is_named(one) || one.is_away()) continue;
+    if (!is_named(one) || one.is_unreachable()) continue;
     return refuse(one.task.str() + " uses its folder on " + one.hostname +
                   "; choose another instance with --index, or stop it first with `meseta scale " +
                   service.name + "=" + std::to_string(one.index) + "`");
@@ -53,7 +53,7 @@ Result<DataVolume*> volume_to_transfer(Service& service, Change::Subject subject
     return refuse("volume " + std::to_string(volume.index) + " of " + name + " is being " +
                   (volume.phase == DataVolume::Phase::Creating ? "created" : "deleted"));
   }
-  const std::string& owner = service.target.task.container.data_of;
+  const std::string& owner = service.target.task.container.data_owner;
   if (!owner.empty())
     return refuse(name + " uses the data of '" + owner + "'; specify that service instead");
   return refuse(name + " has no " +
@@ -93,9 +93,9 @@ Result<std::size_t> drop_copies(Service& service, bool forgets, const Change::Su
   for (DataVolume& copy : service.copies) {
     if (!is_named(copy)) continue;
     copy.phase = DataVolume::Phase::Deleting;
-    copy.asked = kTimeMax;
+    copy.requested_at = kTimeMax;
     copy.refusal.clear();
-    copy.leftover.clear();
+    copy.erase_failure.clear();
     ++count;
   }
   return count;
@@ -108,23 +108,24 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
   const DataVolume& volume = **found;
   const std::string name = "volume " + std::to_string(volume.index);
   const bool moves = kind == Change::Kind::MoveData;
-  const bool stays = moves && subject.to == volume.hostname;
+  const bool is_same_host = moves && subject.to == volume.hostname;
   const auto other = std::ranges::find(service.transfers, volume.index, &DataTransfer::index);
   if (other != service.transfers.end() && moves && other->kind == DataTransfer::Kind::Move &&
       other->failure.empty()) {
     const DataVolume* const copy = copy_with(service, other->copy);
     if (subject.to.empty() || subject.to == other->to ||
-        (!stays && copy != nullptr && subject.to == copy->hostname))
+        (!is_same_host && copy != nullptr && subject.to == copy->hostname))
       return "is already moving " + name;
   }
-  if (other != service.transfers.end() && stays && other->failure.empty()) {
+  if (other != service.transfers.end() && is_same_host && other->failure.empty()) {
     other->failure = "it was cancelled";
     if (other->phase == DataTransfer::Phase::Copying) other->phase = DataTransfer::Phase::Releasing;
     return (other->kind == DataTransfer::Kind::Move ? "cancels the move of "
                                                     : "cancels the copy of ") +
            name;
   }
-  if (moves && volume.closed && (stays || subject.to.empty())) return "is already moving " + name;
+  if (moves && volume.closed && (is_same_host || subject.to.empty()))
+    return "is already moving " + name;
   if (other != service.transfers.end() || volume.closed) {
     return refuse(name + " of '" + service.name +
                   "' is being copied; wait for the copy to finish, see `meseta ps " + service.name +
@@ -133,7 +134,7 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
   if (!subject.archive.part.folder.empty() && !volume.id.ends_with(kFoldersSuffix))
     return refuse(name + " of '" + service.name + "' has no folders; import it as a whole");
   service.transfer_failure.clear();
-  if (stays) return name + " is already on " + volume.hostname;
+  if (is_same_host) return name + " is already on " + volume.hostname;
   using Does = DataTransfer::Kind;
   const Does does = moves                              ? Does::Move
                     : kind == Change::Kind::ImportData ? Does::Import
@@ -203,7 +204,7 @@ Result<std::string> drop_data(Service& service, Change::Kind kind, const Change:
     }
     volume.phase = DataVolume::Phase::Deleting;
     volume.abandoned = false;
-    volume.asked = kTimeMax;
+    volume.requested_at = kTimeMax;
     volume.refusal.clear();
   }
   if (count == 0) {
@@ -228,7 +229,7 @@ Result<std::string> change_data(const State& state, Service& service, Change::Ki
   if (kind >= Change::Kind::MoveData) {
     TRY(check_sharers_may_stop(state, subject));
     const auto begun = begin_transfer(service, kind, subject);
-    return begun ? *begun + beyond_transfer(state, service, subject, kind) : begun;
+    return begun ? *begun + transfer_warnings(state, service, subject, kind) : begun;
   }
   const std::string hostname = service.path_home.hostname;
   const bool leaves_folders = kind == Change::Kind::ForgetData && !subject.old && !hostname.empty();

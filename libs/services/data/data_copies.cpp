@@ -54,7 +54,7 @@ DataVolume& replace_volume(Service& service, std::uint32_t index, const std::str
   std::erase_if(service.transfers, [&](const DataTransfer& one) { return one.index == index; });
   next.phase = DataVolume::Phase::Ready;
   next.ports = volume.ports;
-  next.proven = true;
+  next.confirmed = true;
   next.unused = false;
   volume.closed = false;
   service.copies.push_back(std::exchange(volume, std::move(next)));
@@ -80,7 +80,7 @@ void end_transfer(Service& service, std::uint32_t index, const std::string& fail
   note_event(service, {.kind = "data", .text = text, .at = wall});
   if (DataVolume* const copy = copy_with(service, transfer.copy)) {
     copy->phase = deletes ? DataVolume::Phase::Deleting : DataVolume::Phase::Ready;
-    copy->asked = kTimeMax;
+    copy->requested_at = kTimeMax;
     copy->refusal.clear();
   }
   std::erase_if(service.transfers, [&](const DataTransfer& one) { return one.index == index; });

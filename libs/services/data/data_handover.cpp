@@ -12,7 +12,7 @@ namespace {
 
 // Makes sure that no two services use the same name in the ids of their volumes, because a service
 // claims every volume whose id has its name.
-void keep_volume_names_apart(State& state) {
+void make_volume_names_unique(State& state) {
   std::set<std::string> taken;
   for (const Service& service : state.services) {
     if (!service.volume_name.empty()) taken.insert(service.volume_name);
@@ -39,7 +39,7 @@ void move_volumes(Service& from, Service& to) {
 }
 
 void rename_owner(TaskSpec& task, const std::string& from, const std::string& to) {
-  if (task.container.data_of == from) task.container.data_of = to;
+  if (task.container.data_owner == from) task.container.data_owner = to;
   for (ContainerSettings::SharedFolder& one : task.container.other_data) {
     if (one.owner == from) one.owner = to;
   }
@@ -53,7 +53,7 @@ void hand_over_data(const DataPlan& plan, State& state) {
       const auto position = std::ranges::lower_bound(state.services, later, {}, &Service::name);
       state.services.insert(position,
                             {.name = later, .terms = state.find(earlier)->terms, .removed = true});
-      keep_volume_names_apart(state);
+      make_volume_names_unique(state);
     }
     Service& from = *state.find(earlier);
     Service& to = *state.find(later);
@@ -77,14 +77,15 @@ void hand_over_data(const DataPlan& plan, State& state) {
 }
 
 void remember_project(const DataPlan& plan, State& state) {
-  keep_volume_names_apart(state);
+  make_volume_names_unique(state);
   if (plan.stack.project.empty()) return;
   const Project& project = plan.match.project;
   for (const std::string& member : plan.match.members) {
-    Project& its = state.find(member)->project;
+    Project& stored = state.find(member)->project;
     // A service keeps its own `outline` and `file`, because it may come from another file of the
     // project.
-    its = {project.name, project.from_folder, project.names_namespace, its.outline, its.file};
+    stored = {project.name, project.from_folder, project.names_namespace, stored.outline_hash,
+              stored.file};
   }
   for (const ServiceSpec& spec : plan.stack.services) {
     Service& service = *state.find(spec.name);

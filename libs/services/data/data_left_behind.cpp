@@ -10,8 +10,8 @@ namespace meseta::services {
 bool DataPlanner::may_have_meant(const DataUse& use, const Service& owner) const {
   const ServiceSpec& spec = specs_[use.service];
   const TaskSpec& earlier = owner.target.task;
-  if (index_.contains(heir_of(owner.name))) return true;
-  if (of_project_ && !owner.project.empty())
+  if (index_.contains(new_name_of(owner.name))) return true;
+  if (has_project_ && !owner.project.empty())
     return plan_.match.members.contains(owner.name) &&
            (owner.removed || owner.project.file == plan_.stack.project.file);
   const auto is_there = [&](const DataMount& one) { return one.target == use.volume.target; };
@@ -34,13 +34,14 @@ void DataPlanner::report_shifted(const DataUse& use) {
     if (old.place == *use.found &&
         contains_path(target, old.target) != contains_path(old.target, target) &&
         std::ranges::none_of(uses_, is_still_there)) {
-      plan_.left_behind.push_back("'" + name + "' no longer has its files at " + old.target +
-                                  ", because their volume is now mounted at " + target);
+      plan_.unused_data_warnings.push_back("'" + name + "' no longer has its files at " +
+                                           old.target +
+                                           ", because their volume is now mounted at " + target);
     }
   }
 }
 
-void DataPlanner::report_left_behind() {
+void DataPlanner::report_unused_data() {
   std::set<DataPlace> used;
   for (const DataUse& use : uses_) {
     if (use.found) used.insert(*use.found);
@@ -51,21 +52,22 @@ void DataPlanner::report_left_behind() {
     if (is_new(name)) continue;
     for (const Volume& path : state_.find(name)->target.task.volumes) {
       if (path.inner == use->volume.target && !path.read_only) {
-        plan_.left_behind.push_back("'" + name + "' gets an empty volume at " + path.inner +
-                                    ", while its files stay in " + path.host + " of its agent");
+        plan_.unused_data_warnings.push_back("'" + name + "' gets an empty volume at " +
+                                             path.inner + ", while its files stay in " + path.host +
+                                             " of its agent");
       }
     }
     for (const DataMount& mount : mounts_of(name, state_.find(name)->target.task)) {
       if (mount.target != use->volume.target && contains_path(mount.target, use->volume.target) &&
           used.contains(mount.place))
-        plan_.left_behind.push_back("'" + name + "' gets an empty volume at " + use->volume.target +
-                                    ", which hides the files that its volume at " + mount.target +
-                                    " has there");
+        plan_.unused_data_warnings.push_back(
+            "'" + name + "' gets an empty volume at " + use->volume.target +
+            ", which hides the files that its volume at " + mount.target + " has there");
     }
   }
   for (const auto& [place, source] : catalog_) {
     const Service& owner = *state_.find(place.owner);
-    if (owner.volumes.empty() || used.contains({heir_of(place.owner), place.folder}) ||
+    if (owner.volumes.empty() || used.contains({new_name_of(place.owner), place.folder}) ||
         std::ranges::count(plan_.stack.left_out, owner.name) > 0)
       continue;
     const auto may_be_meant = [&](const DataUse* one) { return may_have_meant(*one, owner); };
@@ -80,7 +82,7 @@ void DataPlanner::report_left_behind() {
     if (empty == fresh_.end()) empty = std::ranges::find_if(fresh_, may_be_meant);
     if (empty == fresh_.end()) continue;
     const std::string& name = source.empty() ? place.folder : source;
-    plan_.left_behind.push_back(
+    plan_.unused_data_warnings.push_back(
         "'" + specs_[(*empty)->service].name + "' gets an empty volume at " +
         (*empty)->volume.target + ", while the file does not name the data " +
         (name.empty() ? "" : "'" + name + "' ") + "of '" + owner.name + "', which stays on " +

@@ -20,8 +20,8 @@ using DataWork = DataAnswer::Work;
 constexpr Duration kOrdersPause = seconds(1);
 // How long an import or an export, for which a client is waiting, waits for the instance to stop. A
 // move has no such limit, because it may have to wait for other moves.
-constexpr Duration kStopPatience = minutes(10);
-constexpr std::uint32_t kBreaksMax = 10;
+constexpr Duration kStopTimeout = minutes(10);
+constexpr std::uint32_t kDisconnectsMax = 10;
 constexpr std::size_t kProgressMax = 20'000;
 
 bool may_be_running(const Instance& one) { return !one.is_lost(); }
@@ -49,7 +49,7 @@ std::string copied_text(const std::optional<DataAnswer>& answer) {
 
 // Returns true if `answer` reports the same state as `before`. An answer in which only the byte
 // count differs must not trigger the next order at once, or orders would be sent without any pause.
-bool tells_the_same(const std::optional<DataAnswer>& before, const DataAnswer& answer) {
+bool reports_same_state(const std::optional<DataAnswer>& before, const DataAnswer& answer) {
   return before && before->found == answer.found && before->guard == answer.guard &&
          before->in_use == answer.in_use &&
          (before->work == answer.work || before->work == DataWork::Broken ||
@@ -72,16 +72,20 @@ struct DataMover::Step {
   Progress& progress;
   Time now;
   Time wall;
-  bool orders;  // True if it is time to send the next orders to the agents.
+  bool orders_due;  // True if it is time to send the next orders to the agents.
 
   [[nodiscard]] DataVolume& volume() const { return *volume_of(service, transfer.index); }
   [[nodiscard]] DataVolume* copy() const { return copy_with(service, transfer.copy); }
   [[nodiscard]] std::string name() const { return "volume " + std::to_string(transfer.index); }
-  [[nodiscard]] bool is_late(Duration patience) const { return now - progress.since >= patience; }
-  void tell(const std::string& text) const { note_wait(service, {ConditionKind::Transfer, text}); }
+  [[nodiscard]] bool has_timed_out(Duration patience) const {
+    return now - progress.since >= patience;
+  }
+  void report_wait(const std::string& text) const {
+    note_wait(service, {ConditionKind::Transfer, text});
+  }
   // Moves the transfer to the phase Releasing, with `why` as the reason for its failure. An empty
   // reason completes an export successfully.
-  void give_up(std::string why) const {
+  void abandon(std::string why) const {
     transfer.failure = std::move(why);
     transfer.phase = TransferPhase::Releasing;
   }
@@ -128,7 +132,7 @@ void DataMover::place_copy(Step& step, DataOffers& data, OfferPool& offers) cons
     task.sidecars.clear();
     task.before.clear();
   }
-  offers.confine([&](const Offer& offer) {
+  offers.set_offer_filter([&](const Offer& offer) {
     return (offer.agent != source.agent) == moves &&
            (step.transfer.to.empty() || offer.info->hostname.view() == step.transfer.to);
   });
@@ -136,8 +140,8 @@ void DataMover::place_copy(Step& step, DataOffers& data, OfferPool& offers) cons
   // leaves does not count for `spread`.
   const auto place =
       service.volumes.erase(service.volumes.begin() + (&step.volume() - service.volumes.data()));
-  std::swap(service.misfits, step.progress.misfits);
-  std::swap(service.obstacle, step.progress.obstacle);
+  std::swap(service.unfit_reasons, step.progress.unfit_reasons);
+  std::swap(service.obstacle, step.progress.wait_reason);
   std::vector<OfferPool::Placed> placed;
   for (const std::uint32_t size : sizes_of_copy(std::max(task.data.megabytes, source.megabytes),
                                                 step.transfer.archive.megabytes)) {
@@ -145,10 +149,10 @@ void DataMover::place_copy(Step& step, DataOffers& data, OfferPool& offers) cons
     placed = offers.place(service, task, 1, 0, step.now);
     if (!placed.empty()) break;
   }
-  std::swap(service.misfits, step.progress.misfits);
-  std::swap(service.obstacle, step.progress.obstacle);
+  std::swap(service.unfit_reasons, step.progress.unfit_reasons);
+  std::swap(service.obstacle, step.progress.wait_reason);
   service.volumes.insert(place, source);
-  offers.confine(nullptr);
+  offers.set_offer_filter(nullptr);
   step.progress.limit.clear();
   if (placed.empty()) {
     const std::vector<QuotaLimit>* const quotas = host_.quota_limits();
@@ -172,12 +176,12 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   const Progress& progress = step.progress;
   DataVolume& volume = step.volume();
   const DataVolume* const copy = step.copy();
-  step.tell(progress.limit.empty()
-                ? "prepares the copy of " + step.name()
-                : "has no capacity for a copy of " + step.name() + ": " + progress.limit);
-  if (step.orders) send(volume, progress, {});
+  step.report_wait(progress.limit.empty()
+                       ? "prepares the copy of " + step.name()
+                       : "has no capacity for a copy of " + step.name() + ": " + progress.limit);
+  if (step.orders_due) send(volume, progress, {});
   const ImportedPart& part = step.transfer.archive.part;
-  if (step.orders && copy != nullptr) send(*copy, progress, {.part = part});
+  if (step.orders_due && copy != nullptr) send(*copy, progress, {.part = part});
   if (!step.transfer.failure.empty()) return step.drop(std::string(step.transfer.failure));
   if (copy != nullptr && !copy->refusal.empty())
     return step.drop(copy->hostname + ": " + copy->refusal);
@@ -193,13 +197,13 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   if (why.empty() && copy == nullptr && fills) {
     const bool is_named =
         !step.transfer.to.empty() || step.transfer.kind != DataTransfer::Kind::Move;
-    why = "no capacity for a copy: " + (!progress.limit.empty()      ? progress.limit
-                                        : !progress.obstacle.empty() ? progress.obstacle
+    why = "no capacity for a copy: " + (!progress.limit.empty()         ? progress.limit
+                                        : !progress.wait_reason.empty() ? progress.wait_reason
                                         : is_named ? "there is no offer from the agent"
                                                    : "there is no offer from another agent");
   }
   if (!why.empty()) {
-    if (step.is_late(kPreparationPatience)) step.drop(why);
+    if (step.has_timed_out(kPreparationTimeout)) step.drop(why);
     return;
   }
   // An agent can offer more disk than its file system has free, so check the free space that it has
@@ -214,7 +218,7 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   // running until the job has ended.
   const Instance* const run = user_of(step.state, step.service, volume.index, true);
   if (run != nullptr && step.transfer.kind != DataTransfer::Kind::LiveExport) {
-    step.tell("copies " + step.name() + " after " + run->task.str() + " has ended");
+    step.report_wait("copies " + step.name() + " after " + run->task.str() + " has ended");
     return;
   }
   volume.unused = false;
@@ -234,11 +238,11 @@ void DataMover::export_old_copy(Step& step) {
     return end(std::string(step.transfer.failure));
   if (old == nullptr) return end("the old copy no longer exists");
   if (answer && !answer->found) return end(old->hostname + ": " + answer->failure);
-  if (step.transfer.phase == TransferPhase::Copying) return let_client_read(step, *old);
-  step.tell("prepares the export of an old copy");
-  if (step.orders) send(*old, step.progress, {});
+  if (step.transfer.phase == TransferPhase::Copying) return serve_export(step, *old);
+  step.report_wait("prepares the export of an old copy");
+  if (step.orders_due) send(*old, step.progress, {});
   if (!answer) {
-    if (step.is_late(kPreparationPatience)) end(old->hostname + " does not answer");
+    if (step.has_timed_out(kPreparationTimeout)) end(old->hostname + " does not answer");
   } else if (answer->guard.phase == GuardPhase::Incomplete) {
     end(old->id + " was left by a failed copy and is incomplete");
   } else {
@@ -249,32 +253,31 @@ void DataMover::export_old_copy(Step& step) {
 void DataMover::copy(Step& step) {
   const DataVolume& volume = step.volume();
   Progress& progress = step.progress;
-  if (step.transfer.kind == DataTransfer::Kind::LiveExport) return let_client_read(step, volume);
+  if (step.transfer.kind == DataTransfer::Kind::LiveExport) return serve_export(step, volume);
   if (const Instance* const user = user_of(step.state, step.service, volume.index, false)) {
-    step.tell("stops " + user->task.str() + " to copy " + step.name());
+    step.report_wait("stops " + user->task.str() + " to copy " + step.name());
     progress.since = step.now;
-    if (step.transfer.kind != DataTransfer::Kind::Move &&
-        step.now - progress.began >= kStopPatience)
-      step.give_up(user->task.str() + " has not stopped");
+    if (step.transfer.kind != DataTransfer::Kind::Move && step.now - progress.began >= kStopTimeout)
+      step.abandon(user->task.str() + " has not stopped");
     progress.next_orders = {INT64_MIN};
     return;
   }
   const DataVolume* const copy = step.copy();
   if (step.transfer.fills_copy() && copy == nullptr)
-    return step.give_up("the new copy no longer exists");
+    return step.abandon("the new copy no longer exists");
   const std::optional<DataAnswer> source = progress.source;
-  if (step.orders) {
+  if (step.orders_due) {
     send(volume, progress,
          {.kind = OrderKind::Seal,
           .successor = step.transfer.copy,
           .hostname = copy == nullptr ? "" : copy->hostname});
   }
-  if (source && !source->found) return step.give_up(volume.hostname + ": " + source->failure);
+  if (source && !source->found) return step.abandon(volume.hostname + ": " + source->failure);
   if (source && source->guard.phase == GuardPhase::Sealed && !source->in_use)
-    return copy == nullptr ? let_client_read(step, volume) : fill(step, *source);
-  step.tell("waits for " + volume.hostname + " to copy " + step.name());
-  if (!step.is_late(kSilencePatience)) return;
-  step.give_up(source ? "a task on " + volume.hostname + " is still using the volume"
+    return copy == nullptr ? serve_export(step, volume) : fill(step, *source);
+  step.report_wait("waits for " + volume.hostname + " to copy " + step.name());
+  if (!step.has_timed_out(kSilenceTimeout)) return;
+  step.abandon(source ? "a task on " + volume.hostname + " is still using the volume"
                       : volume.hostname + " does not answer");
 }
 
@@ -284,33 +287,34 @@ void DataMover::fill(Step& step, const DataAnswer& source) {
   const bool moves = step.transfer.kind == DataTransfer::Kind::Move;
   const std::optional<DataAnswer>& answer = progress.copy;
   const bool is_current = answer && answer->found && answer->guard.seal == source.guard.seal;
-  step.tell((moves ? "copies " + step.name() + " to " + copy.hostname : "imports " + step.name()) +
-            copied_text(answer));
+  step.report_wait(
+      (moves ? "copies " + step.name() + " to " + copy.hostname : "imports " + step.name()) +
+      copied_text(answer));
   if (is_current && answer->guard.phase == GuardPhase::Complete) {
     // Retiring the source cannot be undone, so do it only if the agent of the copy has answered
     // recently.
-    const Duration silence = step.now - progress.copy_heard;
-    if (silence >= kSilencePatience) return step.give_up(copy.hostname + " does not answer");
-    if (step.orders) send(copy, progress, {});
-    if (step.orders && silence <= kOrdersPause * 3) {
+    const Duration silence = step.now - progress.copy_last_seen;
+    if (silence >= kSilenceTimeout) return step.abandon(copy.hostname + " does not answer");
+    if (step.orders_due) send(copy, progress, {});
+    if (step.orders_due && silence <= kOrdersPause * 3) {
       send(step.volume(), progress,
            {.kind = OrderKind::Retire, .seal = source.guard.seal, .successor = copy.mark});
     }
     return;
   }
   if (answer && (!answer->found || (is_current && answer->work == DataWork::Failed) ||
-                 progress.breaks > kBreaksMax))
-    return step.give_up(copy.hostname + ": " + answer->failure);
-  if (is_current && answer->work == DataWork::Waiting && step.is_late(kClientPatience))
-    return step.give_up("the client did not send an archive");
-  if (step.is_late(kSilencePatience)) {
-    const bool is_silent = progress.source_answers || progress.breaks == 0;
-    return step.give_up((is_silent ? copy : step.volume()).hostname + " does not answer");
+                 progress.disconnects > kDisconnectsMax))
+    return step.abandon(copy.hostname + ": " + answer->failure);
+  if (is_current && answer->work == DataWork::Waiting && step.has_timed_out(kClientTimeout))
+    return step.abandon("the client did not send an archive");
+  if (step.has_timed_out(kSilenceTimeout)) {
+    const bool is_silent = progress.source_answered || progress.disconnects == 0;
+    return step.abandon((is_silent ? copy : step.volume()).hostname + " does not answer");
   }
   // After a broken connection, retry only once the source has answered again. While the source is
   // unreachable, each attempt would count as another broken connection.
   const bool is_broken = is_current && answer->work == DataWork::Broken;
-  if (!step.orders || (!std::exchange(progress.source_answers, false) && is_broken)) return;
+  if (!step.orders_due || (!std::exchange(progress.source_answered, false) && is_broken)) return;
   send(copy, progress,
        {.kind = moves ? OrderKind::Fetch : OrderKind::Receive,
         .seal = source.guard.seal,
@@ -322,18 +326,18 @@ void DataMover::fill(Step& step, const DataAnswer& source) {
 
 // Advances an export while the client downloads the archive. The answers to the order Send are kept
 // in Progress::copy, because an export has no copy.
-void DataMover::let_client_read(Step& step, const DataVolume& volume) {
+void DataMover::serve_export(Step& step, const DataVolume& volume) {
   const bool is_live = step.transfer.kind == DataTransfer::Kind::LiveExport;
   const std::optional<DataAnswer>& answer = step.progress.copy;
   const DataWork work = answer ? answer->work : DataWork::None;
-  step.tell("exports " + step.name() + copied_text(answer));
-  if (work == DataWork::Done) return step.give_up("");
-  if (work == DataWork::Failed || work == DataWork::Broken) return step.give_up(answer->failure);
-  if (step.is_late(work == DataWork::Waiting ? kClientPatience : kSilencePatience)) {
-    return step.give_up(work == DataWork::Waiting ? "the client did not request the archive"
+  step.report_wait("exports " + step.name() + copied_text(answer));
+  if (work == DataWork::Done) return step.abandon("");
+  if (work == DataWork::Failed || work == DataWork::Broken) return step.abandon(answer->failure);
+  if (step.has_timed_out(work == DataWork::Waiting ? kClientTimeout : kSilenceTimeout)) {
+    return step.abandon(work == DataWork::Waiting ? "the client did not request the archive"
                                                   : volume.hostname + " does not answer");
   }
-  if (step.orders)
+  if (step.orders_due)
     send(volume, step.progress,
          {.kind = OrderKind::Send, .key = step.transfer.key, .live = is_live});
 }
@@ -342,9 +346,9 @@ void DataMover::release(Step& step) {
   const DataVolume& volume = step.volume();
   const std::optional<DataAnswer>& source = step.progress.source;
   const DataVolume* const copy = step.copy();
-  step.tell("waits for " + volume.hostname + " to release " + step.name());
-  if (step.orders) send(volume, step.progress, {.kind = OrderKind::Release});
-  if (step.orders && copy != nullptr) send(*copy, step.progress, {.kind = OrderKind::Release});
+  step.report_wait("waits for " + volume.hostname + " to release " + step.name());
+  if (step.orders_due) send(volume, step.progress, {.kind = OrderKind::Release});
+  if (step.orders_due && copy != nullptr) send(*copy, step.progress, {.kind = OrderKind::Release});
   if (!source || (source->found && source->guard.phase == GuardPhase::Sealed)) return;
   // The copy may be deleted only if the source is open, because only that proves that the copy has
   // never been used.
@@ -357,7 +361,7 @@ void DataMover::open(Service& service, DataVolume& volume, Time now) {
   const std::string index = std::to_string(volume.index);
   Condition wait{ConditionKind::Volume, "waits for its volume " + index + " on " + volume.hostname +
                                             (volume.refusal.empty() ? "" : ": " + volume.refusal)};
-  if (now - progress.began >= kPreparationPatience) {
+  if (now - progress.began >= kPreparationTimeout) {
     wait.remedy = "bring that agent back, or if it is lost for good, see `meseta data forget " +
                   service.name + " --index " + index + "`";
   }
@@ -385,7 +389,7 @@ bool DataMover::advance(State& state, Service& service, DataOffers& data, OfferP
     const std::size_t count = service.transfers.size();
     Progress& progress = progress_of(*volume, phase, now);
     Step step{state, service, transfer, progress, now, wall, now >= progress.next_orders};
-    if (step.orders) progress.next_orders = now + kOrdersPause;
+    if (step.orders_due) progress.next_orders = now + kOrdersPause;
     if (!transfer.archive.old_copy.empty()) {
       export_old_copy(step);
     } else if (phase == TransferPhase::Preparing) {
@@ -406,7 +410,7 @@ bool DataMover::advance(State& state, Service& service, DataOffers& data, OfferP
   return has_changed;
 }
 
-void DataMover::inquire(const DataVolume& volume, Time now) {
+void DataMover::query_volume(const DataVolume& volume, Time now) {
   latest_ = now;
   progress_.erase(volume.mark);
   send(volume, progress_of(volume, std::nullopt, now), {});
@@ -414,8 +418,8 @@ void DataMover::inquire(const DataVolume& volume, Time now) {
 
 // Handles an answer about a volume that has no transfer. Either the volume is waiting to be opened,
 // or a launch on it has failed.
-void DataMover::hear_of_volume(Service& service, DataVolume& volume, const DataAnswer& answer,
-                               Time now) {
+void DataMover::on_volume_answer(Service& service, DataVolume& volume, const DataAnswer& answer,
+                                 Time now) {
   if (!answer.found) {
     if (volume.closed) volume.refusal = answer.failure;
     return;
@@ -436,7 +440,7 @@ void DataMover::hear_of_volume(Service& service, DataVolume& volume, const DataA
   service.volumes.erase(service.volumes.begin() + (&volume - service.volumes.data()));
 }
 
-Service* DataMover::hear(State& state, const DataAnswer& answer) {
+Service* DataMover::on_answer(State& state, const DataAnswer& answer) {
   const Time now = latest_;
   const auto is_it = [&](const DataVolume& one) { return one.mark == answer.mark; };
   const auto service = std::ranges::find_if(state.services, [&](const Service& one) {
@@ -466,25 +470,25 @@ Service* DataMover::hear(State& state, const DataAnswer& answer) {
   Progress& progress = found->second;
   if (!progress.phase) {
     if (copy == nullptr && transfer_of(*service, volume->index) == nullptr)
-      hear_of_volume(*service, *volume, answer, now);
+      on_volume_answer(*service, *volume, answer, now);
     return &*service;
   }
   const bool is_of_work = copy != nullptr || (answer.work != DataWork::None &&
                                               progress.phase == TransferPhase::Copying);
   std::optional<DataAnswer>& known = is_of_work ? progress.copy : progress.source;
-  if (!tells_the_same(known, answer)) {
+  if (!reports_same_state(known, answer)) {
     progress.next_orders = {INT64_MIN};
     if (progress.phase != TransferPhase::Preparing) progress.since = now;
   }
   if (answer.work == DataWork::Running) progress.since = now;
   if (answer.work == DataWork::Broken)
-    progress.next_orders = now + kOrdersPause * ++progress.breaks;
-  if (copy != nullptr) progress.copy_heard = now;
+    progress.next_orders = now + kOrdersPause * ++progress.disconnects;
+  if (copy != nullptr) progress.copy_last_seen = now;
   if (copy != nullptr && answer.found && copy->phase == DataVolume::Phase::Creating) {
     copy->phase = DataVolume::Phase::Ready;
-    copy->proven = true;
+    copy->confirmed = true;
   }
-  progress.source_answers = progress.source_answers || !is_of_work;
+  progress.source_answered = progress.source_answered || !is_of_work;
   known = answer;
   return &*service;
 }

@@ -30,10 +30,10 @@ class DataMover {
  public:
   // How long the phase Preparing waits for free capacity for the copy, and for the agents' first
   // answers.
-  static constexpr Duration kPreparationPatience = seconds(20);
+  static constexpr Duration kPreparationTimeout = seconds(20);
   // How long a transfer waits for an agent that does not answer, after the phase Preparing.
-  static constexpr Duration kSilencePatience = minutes(2);
-  static constexpr Duration kClientPatience = seconds(20);
+  static constexpr Duration kSilenceTimeout = minutes(2);
+  static constexpr Duration kClientTimeout = seconds(20);
 
   explicit DataMover(Host& host) : host_(host), principal_(host.owner().principal) {}
 
@@ -46,10 +46,10 @@ class DataMover {
   bool advance(State& state, Service& service, DataOffers& data, OfferPool& offers, Time now);
   // Asks the agent for the state of the volume after a launch on it has failed. If the volume's
   // VolumeGuard has blocked the launch, the answer shows how to recover.
-  void inquire(const DataVolume& volume, Time now);
+  void query_volume(const DataVolume& volume, Time now);
   // Processes an agent's answer to an order. Returns the service that the answer affects, or null.
   // The answer is treated as if it had arrived at the time of the latest step.
-  Service* hear(State& state, const DataAnswer& answer);
+  Service* on_answer(State& state, const DataAnswer& answer);
 
  private:
   // The progress of one phase of a transfer, or of a volume that is waiting to be opened.
@@ -58,16 +58,16 @@ class DataMover {
     std::optional<DataTransfer::Phase> phase;
     Time since;  // The time at which the transfer last made progress.
     Time began;
-    Time copy_heard;
+    Time copy_last_seen;
     Time next_orders{INT64_MIN};
     std::optional<DataAnswer> source;  // The latest answer about the source volume.
     // The latest answer about the copy. During an export, the latest answer to the order Send.
     std::optional<DataAnswer> copy;
     // True if the source's agent has answered since the latest order to fill the copy.
-    bool source_answers = false;
-    std::uint32_t breaks = 0;
-    std::map<std::string, Misfit> misfits;
-    std::string obstacle;
+    bool source_answered = false;
+    std::uint32_t disconnects = 0;
+    std::map<std::string, UnfitReason> unfit_reasons;
+    std::string wait_reason;
     // A message that names the quota or the team's limit that the copy would exceed, or empty.
     std::string limit;
   };
@@ -81,14 +81,14 @@ class DataMover {
   void export_old_copy(Step& step);
   void copy(Step& step);
   void fill(Step& step, const DataAnswer& source);
-  void let_client_read(Step& step, const DataVolume& volume);
+  void serve_export(Step& step, const DataVolume& volume);
   void release(Step& step);
   void open(Service& service, DataVolume& volume, Time now);
-  void hear_of_volume(Service& service, DataVolume& volume, const DataAnswer& answer, Time now);
+  void on_volume_answer(Service& service, DataVolume& volume, const DataAnswer& answer, Time now);
 
   Host& host_;
   std::string principal_;
-  Time latest_;  // The time of the latest call of advance() or inquire().
+  Time latest_;  // The time of the latest call of advance() or query_volume().
   std::uint64_t tickets_ = 0;
   std::map<std::string, Progress> progress_;  // Keyed by DataVolume::mark.
 };

@@ -12,26 +12,26 @@ namespace meseta::services {
 
 namespace {
 
-constexpr Duration kDestroyRepeat = seconds(4);
+constexpr Duration kDestroyRetryInterval = seconds(4);
 // How long to wait for an agent to confirm that it has removed a volume's files. The confirmation
 // can be lost.
-constexpr Duration kRemovalPatience = minutes(10);
-constexpr Duration kAgentPatience = minutes(3);
+constexpr Duration kRemovalTimeout = minutes(10);
+constexpr Duration kAgentTimeout = minutes(3);
 constexpr std::size_t kReleasedMax = 10'000;
 constexpr std::size_t kRefusalSizeMax = 500;
 
-Resources alone(const Resource& resource) {
+Resources as_resources(const Resource& resource) {
   Resources all;
   all.add(resource);
   return all;
 }
 
-auto place_of(Service& service, std::uint32_t index) {
+auto volume_position(Service& service, std::uint32_t index) {
   return std::partition_point(service.volumes.begin(), service.volumes.end(),
                               [&](const DataVolume& one) { return one.index < index; });
 }
 
-void locate(DataVolume& volume, const Offer& offer) {
+void set_location(DataVolume& volume, const Offer& offer) {
   volume.agent = offer.agent;
   volume.hostname = offer.info->hostname.str();
   volume.address = (offer.info->ip.empty() ? offer.info->hostname : offer.info->ip).str();
@@ -57,13 +57,13 @@ DataVolume* volume_of_operation(Service& service, const Text& operation) {
              : nullptr;
 }
 
-// Forgets deleted copies that their agents never confirmed, after kCreationPatience. A copy that
+// Forgets deleted copies that their agents never confirmed, after kCreationTimeout. A copy that
 // was abandoned before its agent created it may never be offered.
-void forget_unmade_copies(Service& service, Time now) {
+void forget_unconfirmed_copies(Service& service, Time now) {
   std::erase_if(service.copies, [&](DataVolume& copy) {
-    if (copy.phase != DataVolume::Phase::Deleting || copy.proven) return false;
-    copy.asked = std::min(copy.asked, now);
-    return now - copy.asked >= DataOffers::kCreationPatience;
+    if (copy.phase != DataVolume::Phase::Deleting || copy.confirmed) return false;
+    copy.requested_at = std::min(copy.requested_at, now);
+    return now - copy.requested_at >= DataOffers::kCreationTimeout;
   });
 }
 
@@ -77,7 +77,7 @@ DataVolume* recognize(Service& service, std::uint32_t index, const Offer& offer,
   const bool has_folders = disk.disk->persistence_id.view().ends_with(kFoldersSuffix);
   if (has_folders == service.target.task.container.data_folders.empty()) return nullptr;
   if (volume == nullptr && index < service.terms.instances) {
-    volume = &*service.volumes.insert(place_of(service, index), {.index = index});
+    volume = &*service.volumes.insert(volume_position(service, index), {.index = index});
   }
   if (volume == nullptr) return nullptr;
   if (volume->phase == DataVolume::Phase::Creating) {
@@ -87,12 +87,12 @@ DataVolume* recognize(Service& service, std::uint32_t index, const Offer& offer,
                .phase = DataVolume::Phase::Ready,
                .role = offer.role.str(),
                .place = property_of(*offer.info, service.target.task.spread).value_or(""),
-               .proven = volume->proven && volume->mark == volume_mark(disk),
+               .confirmed = volume->confirmed && volume->mark == volume_mark(disk),
                .unused = volume->unused && volume->mark == volume_mark(disk)};
   }
   if (volume->mark != volume_mark(disk)) return nullptr;
   volume->megabytes = static_cast<std::uint32_t>(disk.scalar.milli / 1'000);
-  locate(*volume, offer);
+  set_location(*volume, offer);
   return volume;
 }
 
@@ -111,16 +111,17 @@ Resources disk_with_volume(const Owner& owner, const TaskSpec& task, const DataV
   disk.disk = make_ref(Disk{.persistence_id = Text(volume.id),
                             .persistence_principal = Text(owner.principal),
                             .container_path = Text(task.data.folder())});
-  return alone(disk);
+  return as_resources(disk);
 }
 
 DataVolume* volume_of(Service& service, std::uint32_t index) {
-  const auto found = place_of(service, index);
+  const auto found = volume_position(service, index);
   return found != service.volumes.end() && found->index == index ? &*found : nullptr;
 }
 
-std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, OfferPool& offers,
-                                                              Time now) {
+std::map<std::uint32_t, DataOffers::Offered> DataOffers::reconcile_volumes(Service& service,
+                                                                           OfferPool& offers,
+                                                                           Time now) {
   const std::string prefix = owner_.name + "." + service.name_in_volumes() + ".";
   std::map<std::uint32_t, Offered> usable;
   for (std::size_t i = 0; i < offers.size(); ++i) {
@@ -138,21 +139,21 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
       std::uint32_t index = UINT32_MAX;
       std::from_chars(mark.data() + prefix.size(), mark.data() + mark.size(), index);
       DataVolume* const copy = copy_with(service, mark);
-      if (copy != nullptr) locate(*copy, offer);
+      if (copy != nullptr) set_location(*copy, offer);
       DataVolume* const volume = copy != nullptr ? copy : recognize(service, index, offer, disk);
       if (volume == nullptr) continue;
       if (volume->phase == DataVolume::Phase::Deleting) {
-        destroy(service, *volume, {i, alone(disk)}, offers, now);
+        destroy(service, *volume, {i, as_resources(disk)}, offers, now);
       } else if (copy == nullptr) {
-        usable[index] = {i, alone(disk)};
+        usable[index] = {i, as_resources(disk)};
       }
     }
   }
-  forget_unmade_copies(service, now);
+  forget_unconfirmed_copies(service, now);
   for (DataVolume& volume : service.volumes) {
     if (volume.phase == DataVolume::Phase::Creating) {
-      volume.asked = std::min(volume.asked, now);
-    } else if (!volume.proven && !usable.contains(volume.index)) {
+      volume.requested_at = std::min(volume.requested_at, now);
+    } else if (!volume.confirmed && !usable.contains(volume.index)) {
       repeat_creation(service, volume, offers, now);
     }
   }
@@ -160,19 +161,19 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
     const bool in_vain = !one.refusal.empty() && one.index >= service.terms.instances;
     if (one.phase != DataVolume::Phase::Creating) return false;
     const bool has_failed = !one.refusal.empty() && !one.forbidden;
-    const bool is_over = has_failed || now - one.asked >= kCreationPatience;
-    if (is_over && !one.forbidden) note_failed_volume(service, one, now);
-    return in_vain || is_over;
+    const bool has_ended = has_failed || now - one.requested_at >= kCreationTimeout;
+    if (has_ended && !one.forbidden) note_failed_volume(service, one, now);
+    return in_vain || has_ended;
   });
   return usable;
 }
 
 void DataOffers::destroy(const Service& service, DataVolume& volume, const Offered& offered,
                          OfferPool& offers, Time now) const {
-  if (volume.asked != kTimeMax && now - volume.asked < kDestroyRepeat) return;
-  volume.asked = now;
-  volume.leftover.clear();
-  offers.operate(
+  if (volume.requested_at != kTimeMax && now - volume.requested_at < kDestroyRetryInterval) return;
+  volume.requested_at = now;
+  volume.erase_failure.clear();
+  offers.add_operation(
       offered.offer,
       {operation_id(service, volume, "destroy", now), Operation::Destroy{offered.volume}},
       offered.volume);
@@ -183,14 +184,14 @@ void DataOffers::grow(const Service& service, const DataVolume& volume, const Of
   DataVolume addition = volume;
   addition.megabytes = megabytes - volume.megabytes;
   const Resources plain = disk_of(addition.megabytes);
-  const auto offer = offers.joined_with(offered.offer, plain);
+  const auto offer = offers.merge_to_include(offered.offer, plain);
   if (!offer) return;
   const Resources reserved = reserved_disk(owner_, addition);
-  offers.operate(
+  offers.add_operation(
       *offer,
       {operation_id(service, volume, "add", now), Operation::Reserve{.resources = reserved}},
       plain);
-  offers.operate(
+  offers.add_operation(
       *offer,
       {operation_id(service, volume, "grow", now), Operation::GrowVolume{offered.volume, reserved}},
       offered.volume);
@@ -200,28 +201,29 @@ void DataOffers::repeat_creation(Service& service, DataVolume& volume, OfferPool
                                  Time now) const {
   for (const Instance& instance : service.instances) {
     if (instance.index != volume.index || instance.is_lost()) continue;
-    volume.asked = kTimeMax;
+    volume.requested_at = kTimeMax;
     return;
   }
-  volume.asked = std::min(volume.asked, now);
-  if (now - volume.asked < kCreationPatience) return;
+  volume.requested_at = std::min(volume.requested_at, now);
+  if (now - volume.requested_at < kCreationTimeout) return;
   const Resources reserved = reserved_disk(owner_, volume);
   const Resources plain = disk_of(volume.megabytes);
   for (std::size_t i = 0; i < offers.size(); ++i) {
     const Offer& offer = offers.at(i);
     // An agent that has lost the created volume may have lost its agent id too. So after
-    // kAgentPatience, any agent with the same hostname is accepted.
-    const bool succeeds =
-        now - volume.asked >= kAgentPatience && offer.info->hostname.view() == volume.hostname;
+    // kAgentTimeout, any agent with the same hostname is accepted.
+    const bool succeeds = now - volume.requested_at >= kAgentTimeout &&
+                          offer.info->hostname.view() == volume.hostname;
     if ((offer.agent != volume.agent && !succeeds) || offer.role.view() != volume.role) continue;
     const bool is_reserved = offer.resources.contains(reserved);
     if (!is_reserved && !offer.resources.contains(plain)) continue;
-    if (!is_reserved) offers.operate(i, {.content = Operation::Reserve{.resources = reserved}});
-    offers.operate(i,
-                   {operation_id(service, volume, "create", now),
-                    Operation::Create{disk_with_volume(owner_, service.target.task, volume)}},
-                   is_reserved ? reserved : plain);
-    volume.asked = now;
+    if (!is_reserved)
+      offers.add_operation(i, {.content = Operation::Reserve{.resources = reserved}});
+    offers.add_operation(i,
+                         {operation_id(service, volume, "create", now),
+                          Operation::Create{disk_with_volume(owner_, service.target.task, volume)}},
+                         is_reserved ? reserved : plain);
+    volume.requested_at = now;
     return;
   }
 }
@@ -242,23 +244,26 @@ void DataOffers::release(Service& service, OfferPool& offers, std::size_t offer,
   };
   // This disk was reserved to enlarge a volume, and the enlargement has failed.
   if (std::ranges::any_of(service.volumes, has_not_grown)) {
-    return offers.operate(offer, {.content = Operation::Unreserve{alone(disk)}}, alone(disk));
+    return offers.add_operation(offer, {.content = Operation::Unreserve{as_resources(disk)}},
+                                as_resources(disk));
   }
   if (volume != all.end() && volume->phase == DataVolume::Phase::Ready) {
-    if (volume->proven) volume->refusal = "it was destroyed by another client";
+    if (volume->confirmed) volume->refusal = "it was destroyed by another client";
     return;
   }
   if (volume != all.end() && volume->phase == DataVolume::Phase::Deleting) {
-    volume->asked = std::min(volume->asked, now);
-    const bool has_failed = !volume->leftover.empty();
-    const bool was_never_made = &all == &service.copies && !volume->proven;
-    if (!volume->erased && !has_failed && !was_never_made && now - volume->asked < kRemovalPatience)
+    volume->requested_at = std::min(volume->requested_at, now);
+    const bool has_failed = !volume->erase_failure.empty();
+    const bool was_never_made = &all == &service.copies && !volume->confirmed;
+    if (!volume->erased && !has_failed && !was_never_made &&
+        now - volume->requested_at < kRemovalTimeout)
       return;
     if (!has_failed) all.erase(volume);
   }
   if (released_.size() == kReleasedMax) released_.clear();
   if (!released_.insert(mark).second) return;
-  offers.operate(offer, {.content = Operation::Unreserve{alone(disk)}}, alone(disk));
+  offers.add_operation(offer, {.content = Operation::Unreserve{as_resources(disk)}},
+                       as_resources(disk));
 }
 
 void DataOffers::create(Service& service, const TaskSpec& task,
@@ -273,7 +278,7 @@ void DataOffers::create(Service& service, const TaskSpec& task,
     const std::string addition = has_old ? "-" + std::to_string(wall.ns / seconds(1).ns) : "";
     DataVolume volume =
         begin_volume(service, task, indexes[i], addition, places[i], offers, now, wall);
-    service.volumes.insert(place_of(service, indexes[i]), std::move(volume));
+    service.volumes.insert(volume_position(service, indexes[i]), std::move(volume));
   }
 }
 
@@ -288,18 +293,18 @@ DataVolume DataOffers::begin_volume(const Service& service, const TaskSpec& task
                     .role = task.role,
                     .megabytes = task.data.megabytes,
                     .place = placed.place,
-                    .asked = now,
+                    .requested_at = now,
                     .unused = true};
-  locate(volume, offers.offer(placed));
+  set_location(volume, offers.offer(placed));
   const Resources reserved = reserved_disk(owner_, volume);
-  offers.operate(placed.offer, {operation_id(service, volume, "reserve", now),
-                                Operation::Reserve{.resources = reserved}});
-  offers.operate(placed.offer, {operation_id(service, volume, "create", now),
-                                Operation::Create{disk_with_volume(owner_, task, volume)}});
+  offers.add_operation(placed.offer, {operation_id(service, volume, "reserve", now),
+                                      Operation::Reserve{.resources = reserved}});
+  offers.add_operation(placed.offer, {operation_id(service, volume, "create", now),
+                                      Operation::Create{disk_with_volume(owner_, task, volume)}});
   return volume;
 }
 
-Service* DataOffers::hear(State& state, const OperationStatus& status) {
+Service* DataOffers::apply_update(State& state, const OperationStatus& status) {
   Service* const service = state.find(service_of(status.operation));
   if (service == nullptr) return nullptr;
   DataVolume* const volume = volume_of_operation(*service, status.operation);
@@ -315,18 +320,18 @@ Service* DataOffers::hear(State& state, const OperationStatus& status) {
     return service;
   }
   if (status.state == OperationState::Finished && status.agent == volume->agent) {
-    if (is(".create.")) volume->proven = true;
+    if (is(".create.")) volume->confirmed = true;
     if (is(".destroy.")) {
       // If the volume is not being deleted, this is a late answer about an earlier volume with the
       // same index.
       volume->erased = volume->phase == DataVolume::Phase::Deleting;
-      volume->proven = volume->proven || volume->erased;
+      volume->confirmed = volume->confirmed || volume->erased;
       service->asked = false;
     }
   }
   if (status.state == OperationState::Failed && is(".destroy.") &&
       volume->phase == DataVolume::Phase::Deleting) {
-    volume->leftover = status.message.view().substr(0, kRefusalSizeMax);
+    volume->erase_failure = status.message.view().substr(0, kRefusalSizeMax);
   }
   if (status.state == OperationState::Error) {
     // If the master refuses to destroy an unused volume, the instance can only try that volume

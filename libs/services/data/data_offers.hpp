@@ -30,7 +30,7 @@ namespace meseta::services {
 
 class DataOffers {
  public:
-  static constexpr Duration kCreationPatience = seconds(20);
+  static constexpr Duration kCreationTimeout = seconds(20);
 
   struct Offered {
     std::size_t offer;
@@ -42,8 +42,8 @@ class DataOffers {
   // Processes the service's volumes and reservations in the offers, for example by destroying the
   // volumes that are being deleted. Returns the offered volumes that an instance can use, keyed by
   // index.
-  [[nodiscard]] std::map<std::uint32_t, Offered> tend(Service& service, OfferPool& offers,
-                                                      Time now);
+  [[nodiscard]] std::map<std::uint32_t, Offered> reconcile_volumes(Service& service,
+                                                                   OfferPool& offers, Time now);
   // Begins to create a volume for each of `indexes`, as far as the offers have enough free
   // capacity. The wall-clock time `wall` makes the marks of the new volumes unique.
   void create(Service& service, const TaskSpec& task, std::span<const std::uint32_t> indexes,
@@ -60,7 +60,7 @@ class DataOffers {
             std::uint32_t megabytes, OfferPool& offers, Time now) const;
   // Records the result of an operation on a volume. Returns the service that owns the volume, or
   // null.
-  static Service* hear(State& state, const OperationStatus& status);
+  static Service* apply_update(State& state, const OperationStatus& status);
 
  private:
   void repeat_creation(Service& service, DataVolume& volume, OfferPool& offers, Time now) const;

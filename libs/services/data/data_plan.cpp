@@ -34,32 +34,32 @@ void clear_target(TaskSpec& task, const std::string& target) {
 }  // namespace
 
 Result<void> DataPlanner::run() {
-  if (of_project_) {
+  if (has_project_) {
     std::erase_if(uses_, [&](const DataUse& use) { return keeps_present_mount(use); });
     TRY(find_successors());
   }
-  const bool is_literal = !of_project_ && std::ranges::all_of(uses_, [](const DataUse& use) {
-    return !use.found || use.found == use.written;
+  const bool is_literal = !has_project_ && std::ranges::all_of(uses_, [](const DataUse& use) {
+    return !use.found || use.found == use.declared;
   });
-  std::erase_if(uses_, [](const DataUse& use) { return !use.found && !use.written; });
+  std::erase_if(uses_, [](const DataUse& use) { return !use.found && !use.declared; });
   for (DataUse& use : uses_) {
-    if (use.found) use.found->owner = heir_of(use.found->owner);
+    if (use.found) use.found->owner = new_name_of(use.found->owner);
     if (!use.found) fresh_.push_back(&use);
   }
   for (DataUse* const use : fresh_) {
-    if (is_literal) use->found = use->written;
-    if (!use->found && of_project_) TRY(check_not_nested(*use));
+    if (is_literal) use->found = use->declared;
+    if (!use->found && has_project_) TRY(check_not_nested(*use));
     if (!use->found) TRY(place_new_folder(*use));
   }
   const std::vector<std::uint32_t> sizes = named_sizes();
   for (std::size_t i = 0; i < specs_.size() && !is_literal; ++i) {
     TRY(check_replicas(i));
     TRY(write_mounts(i));
-    settle_subpaths(i);
+    resolve_subpaths(i);
   }
   for (std::size_t i = 0; i < specs_.size(); ++i) write_size(specs_[i], sizes[i]);
-  if (of_project_) name_places();
-  report_left_behind();
+  if (has_project_) record_data_names();
+  report_unused_data();
   return {};
 }
 
@@ -67,7 +67,7 @@ void DataPlanner::note(const std::string& service, const std::string& text) {
   plan_.notes[service] += "; " + text;
 }
 
-const std::string& DataPlanner::heir_of(const std::string& service) const {
+const std::string& DataPlanner::new_name_of(const std::string& service) const {
   const auto found = plan_.successors.find(service);
   return found == plan_.successors.end() ? service : found->second;
 }
@@ -107,7 +107,7 @@ bool DataPlanner::keeps_present_mount(const DataUse& use) {
     note(spec.name, source + " still refers to the path " + path->host + " on its agent");
     return true;
   }
-  if (!use.written || copy == present.container.mounts.end()) return false;
+  if (!use.declared || copy == present.container.mounts.end()) return false;
   auto& mounts = spec.task.container.mounts;
   const auto position = std::min(copy - present.container.mounts.begin(), std::ssize(mounts));
   mounts.insert(mounts.begin() + position, *copy);
@@ -121,7 +121,7 @@ bool DataPlanner::keeps_present_mount(const DataUse& use) {
 bool DataPlanner::shares_among_replicas(std::size_t index) const {
   const ServiceSpec& spec = specs_[index];
   return spec.terms.instances > 1 && std::ranges::any_of(uses_, [&](const DataUse& use) {
-           return use.service == index && use.written && use.written->owner != spec.name;
+           return use.service == index && use.declared && use.declared->owner != spec.name;
          });
 }
 
@@ -133,7 +133,7 @@ Result<void> DataPlanner::check_replicas(std::size_t index) const {
   // The file may have given the owner's name to another service, whose instances have shared the
   // volume so far.
   const auto is_replaced = [&](const Service& one) {
-    return of_project_ && one.terms.instances > 1 && !index_.contains(one.name) &&
+    return has_project_ && one.terms.instances > 1 && !index_.contains(one.name) &&
            shares_with(one, spec.name) && have_same_program(one.target.task, spec.task);
   };
   if (holder == nullptr ||
@@ -147,8 +147,8 @@ Result<void> DataPlanner::check_replicas(std::size_t index) const {
 }
 
 bool DataPlanner::is_same_folder(const DataUse& a, const DataUse& b) const {
-  return of_project_ && !a.volume.source.empty() ? a.volume.source == b.volume.source
-                                                 : a.written == b.written;
+  return has_project_ && !a.volume.source.empty() ? a.volume.source == b.volume.source
+                                                  : a.declared == b.declared;
 }
 
 std::string DataPlanner::owner_for(const DataUse& use) const {
@@ -166,18 +166,19 @@ std::string DataPlanner::owner_for(const DataUse& use) const {
     return specs_[use.service].name;
   for (const bool of_users : {true, false}) {
     for (const DataUse& other : uses_) {
-      const bool is_near = of_users ? users.contains(other.service)
-                                    : other.written && other.written->owner == use.written->owner;
+      const bool is_near = of_users
+                               ? users.contains(other.service)
+                               : other.declared && other.declared->owner == use.declared->owner;
       if (is_near && other.found && !other.found->folder.empty()) return other.found->owner;
     }
   }
   // The service that the file names as the owner may have kept a host path instead of a volume. The
   // service that uses the folder then owns the volume.
   const auto is_owner = [&](const DataUse& one) {
-    return specs_[one.service].name == use.written->owner;
+    return specs_[one.service].name == use.declared->owner;
   };
-  return !index_.contains(use.written->owner) || std::ranges::any_of(uses_, is_owner)
-             ? use.written->owner
+  return !index_.contains(use.declared->owner) || std::ranges::any_of(uses_, is_owner)
+             ? use.declared->owner
              : specs_[use.service].name;
 }
 
@@ -188,7 +189,7 @@ Result<void> DataPlanner::leave_unstored(DataUse& use, const Service& holder) {
   const std::string& name = specs_[use.service].name;
   const std::string& source = use.volume.source;
   const bool is_known = std::ranges::count(holder.data_names, source, &DataName::source) > 0;
-  if (!is_known && (!of_project_ || !holder.project.empty())) {
+  if (!is_known && (!has_project_ || !holder.project.empty())) {
     return refuse("'" + name + "' has a volume without folders, which cannot also hold '" + source +
                   "'; keep only its volume at " + holder.target.task.data.path +
                   ", or export its data, and import it into a service and a volume with new names");
@@ -219,7 +220,7 @@ Result<void> DataPlanner::check_not_nested(const DataUse& use) const {
 }
 
 Result<void> DataPlanner::place_new_folder(DataUse& use) {
-  DataPlace place{owner_for(use), use.written->folder};
+  DataPlace place{owner_for(use), use.declared->folder};
   const Service* const holder = holder_for(place.owner);
   if (holder != nullptr && !has_folders(*holder)) return leave_unstored(use, *holder);
   if (place.folder.empty() && (holder != nullptr || place.owner != specs_[use.service].name))
@@ -262,7 +263,7 @@ Result<void> DataPlanner::check_same_machine(const std::string& name,
   std::set<std::string> before;
   if (present != nullptr && !present->removed) {
     for (const DataMount& mount : mounts_of(name, present->target.task))
-      before.insert(heir_of(mount.place.owner));
+      before.insert(new_name_of(mount.place.owner));
   }
   if (before == owners) return {};
   const auto advice = [](const auto& volume, const std::string& hostname) {
@@ -271,7 +272,7 @@ Result<void> DataPlanner::check_same_machine(const std::string& name,
            (holder->volumes.size() > 1 ? " --index " + std::to_string(index) : "") + " --to " +
            hostname + "`";
   };
-  const std::string home = of_project_ ? host_of_paths(name) : "";
+  const std::string home = has_project_ ? host_of_paths(name) : "";
   for (const auto& [hostname, volume] : machines) {
     if (home.empty() || hostname == home) continue;
     return refuse("'" + name + "' has a folder on " + home + ", but mounts the data of '" +
@@ -317,14 +318,14 @@ Result<void> DataPlanner::write_mounts(std::size_t index) {
     task.role = state_.find(spec.name)->target.task.role;
   task.data = {};
   task.container.data_folders.clear();
-  task.container.data_of =
+  task.container.data_owner =
       uses.empty() || owners.contains(spec.name) ? "" : uses.front()->found->owner;
   for (const DataUse* const use : uses) {
     const auto& [owner, folder] = *use->found;
     const ComposeVolume& volume = use->volume;
     const Service* const holder = holder_for(owner);
-    if (!use->written && holder != nullptr) task.role = holder->target.task.role;
-    if (!use->written && !(volume.read_only && !volume.source.starts_with('.')))
+    if (!use->declared && holder != nullptr) task.role = holder->target.task.role;
+    if (!use->declared && !(volume.read_only && !volume.source.starts_with('.')))
       note(spec.name, volume.target + " stays a volume, and does not show the files of " +
                           (volume.source.empty() ? "the local folder" : volume.source));
     clear_target(task, volume.target);
@@ -343,9 +344,9 @@ Result<void> DataPlanner::write_mounts(std::size_t index) {
       note(spec.name, volume.target + " stays writable, as its volume has no folders");
     if (owner == spec.name)
       task.data = {folder.empty() ? volume.target : "data",
-                   megabytes == 0 ? kUsualMegabytes : megabytes};
+                   megabytes == 0 ? kDefaultMegabytes : megabytes};
     const Volume mount{folder, volume.target, volume.read_only};
-    if (owner != spec.name && owner != task.container.data_of) {
+    if (owner != spec.name && owner != task.container.data_owner) {
       task.container.other_data.push_back({owner, mount});
     } else if (!folder.empty()) {
       task.container.data_folders.push_back(mount);
@@ -354,7 +355,7 @@ Result<void> DataPlanner::write_mounts(std::size_t index) {
   return check_same_machine(spec.name, owners);
 }
 
-void DataPlanner::name_places() {
+void DataPlanner::record_data_names() {
   std::set<DataPlace> named;
   for (const DataUse& use : uses_) {
     if (use.found && !use.volume.source.empty() && named.insert(*use.found).second)
@@ -363,7 +364,7 @@ void DataPlanner::name_places() {
   // Also record the folders that have no name. Otherwise only the stored versions show that they
   // exist, and old versions are eventually dropped.
   for (const auto& [place, source] : catalog_) {
-    const std::string& owner = heir_of(place.owner);
+    const std::string& owner = new_name_of(place.owner);
     if (source.empty() && index_.contains(owner) && !named.contains({owner, place.folder}))
       plan_.names[owner].push_back({"", place.folder});
   }

@@ -35,7 +35,7 @@ struct DataPlan {
   // For each service, a message that tells the user how the plan differs from the file.
   std::map<std::string, std::string> notes;
   // Warnings about existing data that stay unused while a service gets an empty folder.
-  std::vector<std::string> left_behind;
+  std::vector<std::string> unused_data_warnings;
 };
 
 [[nodiscard]] Result<DataPlan> plan_data(const Stack& stack, const State& state);

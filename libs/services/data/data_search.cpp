@@ -117,7 +117,7 @@ class DataSearch {
   [[nodiscard]] bool is_shared_folder(const std::string& folder) const {
     return std::ranges::any_of(state_.services, [&](const Service& one) {
       const ContainerSettings& container = one.target.task.container;
-      return !container.data_of.empty() &&
+      return !container.data_owner.empty() &&
              std::ranges::count(container.data_folders, folder, &Volume::host) > 0;
     });
   }
@@ -129,10 +129,11 @@ class DataSearch {
   [[nodiscard]] bool may_have(const std::string& folder, const DataUse& use, bool shows_it) const {
     const std::string& source = use.volume.source;
     // If a Compose volume sets `name`, its folder is still named after the volume's key.
-    if (use.written && use.written->folder == folder && !source.starts_with('.')) return true;
+    if (use.declared && use.declared->folder == folder && !source.starts_with('.')) return true;
     if (!may_be_folder_of(folder, source)) return false;
     const auto is_named = [&](const DataUse& one) {
-      return one.volume.source == folder && !one.found && (one.written || is_shared_folder(folder));
+      return one.volume.source == folder && !one.found &&
+             (one.declared || is_shared_folder(folder));
     };
     const auto is_alike = [&](const auto& one) { return one.first.folder == folder; };
     return shows_it || source == folder || std::ranges::none_of(uses_, is_named) ||
@@ -155,7 +156,7 @@ class DataSearch {
       const auto named = known.empty() && !folder.empty() ? named_place(use) : std::nullopt;
       if (named && !state_.find(named->owner)->project.empty()) continue;
       const bool may_be_it = !folder.empty() ? may_have(folder, use, same_target)
-                                             : same_target || use.written.has_value();
+                                             : same_target || use.declared.has_value();
       if (source.empty() ? same_target : known.empty() ? may_be_it : known == source)
         return mount.place;
     }
@@ -194,7 +195,7 @@ class DataSearch {
 
   [[nodiscard]] Result<void> check_neighbours(const DataUse& use) const {
     for (const auto& [place, source] : catalog_) {
-      if (!use.written || source != use.volume.source || !match_.neighbours.contains(place.owner))
+      if (!use.declared || source != use.volume.source || !match_.neighbours.contains(place.owner))
         continue;
       return refuse("'" + spec_of(use).name + "' mounts '" + source + "', and so does '" +
                     place.owner + "' of the project '" + state_.find(place.owner)->project.name +
@@ -250,9 +251,10 @@ class DataSearch {
       const bool is_renamed = is_new && earlier_user(use, place) != nullptr;
       // An unchanged file can have copies of local files and unused volumes whose names also occur
       // in another project. Such mounts must not claim that project's data.
-      const bool is_edited = is_new || (!present->project.empty() &&
-                                        present->project.outline != stack_.project.outline);
-      const bool wants_data = use.written || (!use.volume.source.starts_with('.') && is_edited);
+      const bool is_edited =
+          is_new || (!present->project.empty() &&
+                     present->project.outline_hash != stack_.project.outline_hash);
+      const bool wants_data = use.declared || (!use.volume.source.starts_with('.') && is_edited);
       if (!is_renamed && (place.folder.empty() || !wants_data)) continue;
       if (!stack_.takes_over && !(is_renamed && match_.may_rename_older)) {
         return refuse("'" + spec_of(use).name + "' mounts '" + use.volume.source + "', and '" +
@@ -272,8 +274,8 @@ class DataSearch {
   [[nodiscard]] bool describes(const DataUse& use, const DataMount& mount) const {
     const Service& service = *state_.find(spec_of(use).name);
     const DataPlace& place = mount.place;
-    if (!use.written) return catalog_.at(place).starts_with('.');
-    const DataPlace& written = *use.written;
+    if (!use.declared) return catalog_.at(place).starts_with('.');
+    const DataPlace& written = *use.declared;
     const bool is_alike = place.folder.empty() || written.folder.empty() ||
                           without_suffix(place.folder) == without_suffix(written.folder);
     if (!is_alike || !mount.target.starts_with('/')) return false;
@@ -288,15 +290,15 @@ class DataSearch {
       for (const DataMount& mount : present_mounts(use)) {
         if (mount.target != use.volume.target || !describes(use, mount)) continue;
         use.found = mount.place;
-        if (use.written) meant.emplace(*use.written, mount.place);
+        if (use.declared) meant.emplace(*use.declared, mount.place);
       }
     }
     for (DataUse& use : uses_) {
-      if (use.found || !use.written) continue;
-      if (const auto other = meant.find(*use.written); other != meant.end()) {
+      if (use.found || !use.declared) continue;
+      if (const auto other = meant.find(*use.declared); other != meant.end()) {
         use.found = other->second;
-      } else if (catalog_.contains(*use.written)) {
-        use.found = use.written;
+      } else if (catalog_.contains(*use.declared)) {
+        use.found = use.declared;
       }
     }
   }

@@ -28,7 +28,7 @@ struct DataUse {
   ComposeVolume volume;
   // The volume and folder in which the file says the data are. It has no value if the file mounts a
   // copy of local files there, or mounts nothing.
-  std::optional<DataPlace> written;
+  std::optional<DataPlace> declared;
   // The existing volume and folder that hold the data, if any were found.
   std::optional<DataPlace> found;
 };

@@ -32,7 +32,7 @@ std::uint64_t DataPlanner::size_of_sources(const std::string& owner) const {
     sum += megabytes;
     has_others = has_others || megabytes == 0;
   }
-  return sum == 0 ? 0 : sum + (has_others ? kUsualMegabytes : 0);
+  return sum == 0 ? 0 : sum + (has_others ? kDefaultMegabytes : 0);
 }
 
 void DataPlanner::write_size(ServiceSpec& spec, std::uint32_t named) {

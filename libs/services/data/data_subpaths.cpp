@@ -13,10 +13,11 @@ bool DataPlanner::was_mounted_without_subpath(const DataUse& use) const {
   const std::string& name = specs_[use.service].name;
   const auto mounts_whole = [&](const Service& service) {
     const auto is_it = [&](const DataMount& one) {
-      return heir_of(one.place.owner) == use.found->owner && one.place.folder == use.found->folder;
+      return new_name_of(one.place.owner) == use.found->owner &&
+             one.place.folder == use.found->folder;
     };
     const TaskSpec& task = service.target.task;
-    return heir_of(service.name) == name && service.project.empty() &&
+    return new_name_of(service.name) == name && service.project.empty() &&
            task.container.subpaths.empty() &&
            std::ranges::any_of(mounts_of(service.name, task), is_it);
   };
@@ -39,7 +40,7 @@ bool DataPlanner::keeps_whole_volume(const DataUse& use, const std::string& subp
                    ", as the volume was created without folders");
     return true;
   }
-  if (!of_project_) return false;
+  if (!has_project_) return false;
   // This name cannot collide with a real source, because the source of a volume never contains a
   // colon.
   const std::string mark = "whole:" + use.found->folder + ":" + subpath;
@@ -54,7 +55,7 @@ bool DataPlanner::keeps_whole_volume(const DataUse& use, const std::string& subp
   return true;
 }
 
-void DataPlanner::settle_subpaths(std::size_t index) {
+void DataPlanner::resolve_subpaths(std::size_t index) {
   std::erase_if(specs_[index].task.container.subpaths, [&](const ContainerSettings::Pair& one) {
     const auto use = std::ranges::find_if(uses_, [&](const DataUse& other) {
       return other.service == index && other.found && other.volume.target == one.name;

@@ -10,7 +10,7 @@
 
 namespace meseta::services {
 
-bool DataPlanner::continues(std::size_t index, const Service& earlier) const {
+bool DataPlanner::may_be_rename_of(std::size_t index, const Service& earlier) const {
   const TaskSpec& task = specs_[index].task;
   const bool is_alike = have_same_program(earlier.target.task, task);
   const std::vector<DataMount> mounts = mounts_of(earlier.name, earlier.target.task);
@@ -70,7 +70,7 @@ std::optional<std::size_t> DataPlanner::successor_of(const Service& earlier) con
     const auto is_taken = [&](const auto& one) { return one.second == spec.name; };
     if (!is_new(spec.name) || spec.terms.job != earlier.terms.job ||
         holder_for(spec.name) != nullptr || has_own_folders(spec.name) ||
-        std::ranges::any_of(plan_.successors, is_taken) || !continues(i, earlier) ||
+        std::ranges::any_of(plan_.successors, is_taken) || !may_be_rename_of(i, earlier) ||
         would_split(i, earlier))
       continue;
     if (!best || likeness(spec) > likeness(specs_[*best])) best = i;

@@ -13,9 +13,9 @@ constexpr Duration kQuestionPause = seconds(1);
 constexpr Duration kNoticeLifetime = seconds(20);
 // The maximum number of cached answers for each agent. When it is exceeded, the cache is cleared
 // and the agent is asked again.
-constexpr std::size_t kSightingsMax = 1'000;
+constexpr std::size_t kCachedAnswersMax = 1'000;
 
-void give_notice(Service& service, const std::string& text, Time now, Time wall) {
+void add_notice(Service& service, const std::string& text, Time now, Time wall) {
   if (service.notices.insert_or_assign(text, now + kNoticeLifetime).second)
     note_event(service, {.kind = "data", .text = text, .at = wall});
 }
@@ -51,18 +51,18 @@ bool HostPaths::is_folder(const std::string& path) const {
 // answer.
 PathFindings HostPaths::findings_of(Agent& agent, const std::map<std::string, bool>& paths,
                                     Time now) {
-  using Standing = PathFindings::Standing;
+  using Standing = PathFindings::Status;
   PathFindings found{.agent = agent.known.id,
                      .hostname = agent.known.info->hostname.str(),
                      .offered = agent.known.offered};
-  if (agent.paths.size() > kSightingsMax + paths.size()) agent.paths.clear();
+  if (agent.paths.size() > kCachedAnswersMax + paths.size()) agent.paths.clear();
   PathQuestion question;
   std::size_t bytes = 0;
   for (const auto& [path, written] : paths) {
-    Sighting& seen = agent.paths[path];
+    CachedAnswer& seen = agent.paths[path];
     if (seen.answered + kAnswerLifetime / 2 <= now && seen.asked + kQuestionPause <= now) {
       if ((bytes += path.size()) > kQuestionBytesMax) {
-        host_.ask(found.agent, std::exchange(question, {}));
+        host_.query_paths(found.agent, std::exchange(question, {}));
         bytes = path.size();
       }
       question.paths.push_back(path);
@@ -71,15 +71,16 @@ PathFindings HostPaths::findings_of(Agent& agent, const std::map<std::string, bo
       seen.unanswered_since = std::min(seen.unanswered_since, now);
     }
     found.kinds[path] = seen.kind;
-    Standing standing = seen.kind == PathKind::Unknown ? Standing::Mute : Standing::Answered;
+    Standing standing =
+        seen.kind == PathKind::Unknown ? Standing::CannotAnswer : Standing::Answered;
     if (seen.answered + kAnswerLifetime <= now) {
-      standing = seen.unanswered_since > now - kAnswerPatience ? Standing::Asked
-                 : agent.has_answered                          ? Standing::Absent
-                                                               : Standing::Mute;
+      standing = seen.unanswered_since > now - kAnswerTimeout ? Standing::Asked
+                 : agent.has_answered                         ? Standing::Absent
+                                                              : Standing::CannotAnswer;
     }
-    found.standing = std::max(found.standing, standing);
+    found.status = std::max(found.status, standing);
   }
-  if (!question.paths.empty()) host_.ask(found.agent, question);
+  if (!question.paths.empty()) host_.query_paths(found.agent, question);
   return found;
 }
 
@@ -108,7 +109,7 @@ std::vector<PathFindings> HostPaths::survey(const PathGroup& group, Time now) {
   }
   for (const Ref<AgentInfo>& info : host_.absent_agents()) {
     if (is_eligible(*info) && connected.insert(info->hostname.str()).second)
-      all.push_back({.hostname = info->hostname.str(), .standing = PathFindings::Standing::Absent});
+      all.push_back({.hostname = info->hostname.str(), .status = PathFindings::Status::Absent});
   }
   return all;
 }
@@ -134,7 +135,7 @@ void HostPaths::forget_earlier_answers(const State& state, const PathGroup& grou
 
 const PathVerdict* HostPaths::judge(const State& state, Service& service, const TaskSpec& task,
                                     Time now, bool moves) {
-  if (service.project.empty() || !host_.has_paths()) return nullptr;
+  if (service.project.empty() || !host_.can_query_paths()) return nullptr;
   if (latest_.revision == service.revision && latest_.task == &task && latest_.moves == moves)
     return verdict_of(service);
   latest_ = {service.revision, &task, moves, now};
@@ -147,7 +148,7 @@ const PathVerdict* HostPaths::judge(const State& state, Service& service, const 
   const PathVerdict& verdict =
       latest_.verdict.emplace(judge_paths(group, survey(group, now), moves));
   if (!verdict.warning.empty() && !moves)
-    give_notice(service, "warning: " + verdict.warning, now, host_.wall_time(now));
+    add_notice(service, "warning: " + verdict.warning, now, host_.wall_time(now));
   return &verdict;
 }
 
@@ -157,7 +158,7 @@ const PathVerdict* HostPaths::verdict_of(const Service& service) const {
 
 bool HostPaths::starts_alone(const Service& service) const {
   const PathVerdict* const verdict = verdict_of(service);
-  return verdict != nullptr && verdict->alone;
+  return verdict != nullptr && verdict->starts_alone;
 }
 
 TaskSpec HostPaths::confined(const Service& service, TaskSpec task) const {
@@ -173,7 +174,7 @@ TaskSpec HostPaths::confined(const Service& service, TaskSpec task) const {
   return task;
 }
 
-Time HostPaths::next_look(const Service& service) const {
+Time HostPaths::next_check(const Service& service) const {
   return verdict_of(service) == nullptr ? kTimeMax : latest_.at + kQuestionPause;
 }
 
@@ -182,24 +183,24 @@ void HostPaths::note_launch(Service& service, const Instance& instance, Time now
   const auto agent = agents_.find(instance.agent);
   if (verdict == nullptr || agent == agents_.end()) return;
   PathHome& home = service.path_home;
-  if (!verdict->kept.empty()) {
+  if (!verdict->binding_paths.empty()) {
     home.created = service.terms.everywhere;
     home.used = home.used && home.hostname == instance.hostname;
     home.hostname = home.created ? "" : instance.hostname;
-    home.paths = verdict->kept;
+    home.paths = verdict->binding_paths;
   }
   for (const Volume& one : latest_.task->volumes) {
-    Sighting& seen = agent->second.paths[one.host];
+    CachedAnswer& seen = agent->second.paths[one.host];
     if (seen.kind != PathKind::Missing) continue;
     seen.kind = PathKind::EmptyFolder;
     const std::string where =
         home.created ? "each agent" : instance.hostname + " and stays on that agent";
-    give_notice(service, "no agent had " + one.host + ", so it creates that folder on " + where,
-                now, host_.wall_time(now));
+    add_notice(service, "no agent had " + one.host + ", so it creates that folder on " + where, now,
+               host_.wall_time(now));
   }
 }
 
-Time review_path_home(Service& service, Time now) {
+Time update_path_home(Service& service, Time now) {
   PathHome& home = service.path_home;
   if (!home.hostname.empty() && !home.used) {
     const auto is_there = [&](const Instance& one) { return one.hostname == home.hostname; };

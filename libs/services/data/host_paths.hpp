@@ -16,7 +16,7 @@ namespace meseta::services {
 
 class HostPaths {
  public:
-  static constexpr Duration kAnswerPatience = seconds(3);
+  static constexpr Duration kAnswerTimeout = seconds(3);
   static constexpr Duration kAnswerLifetime = seconds(10);
 
   HostPaths(Host& host, std::shared_ptr<TextMatchers> matchers)
@@ -41,13 +41,13 @@ class HostPaths {
   // Returns the task with an added constraint that only the allowed agents meet.
   [[nodiscard]] TaskSpec confined(const Service& service, TaskSpec task) const;
   // Returns the time at which judge() must be called again for the service.
-  [[nodiscard]] Time next_look(const Service& service) const;
+  [[nodiscard]] Time next_check(const Service& service) const;
   // Records the launch of an instance. If the service's host paths require it, the service is tied
   // to the instance's machine. Users get a notice about each folder that the launch creates.
   void note_launch(Service& service, const Instance& instance, Time now);
 
  private:
-  struct Sighting {
+  struct CachedAnswer {
     PathKind kind = PathKind::Unknown;
     Time answered{INT64_MIN};
     Time asked{INT64_MIN};
@@ -56,9 +56,9 @@ class HostPaths {
   struct Agent {
     KnownAgent known;
     bool has_answered = false;
-    std::map<std::string, Sighting> paths;
+    std::map<std::string, CachedAnswer> paths;
   };
-  struct Judged {
+  struct CachedVerdict {
     std::uint64_t revision = 0;  // The service's revision, which changes in each step.
     const TaskSpec* task = nullptr;
     bool moves = false;
@@ -78,11 +78,11 @@ class HostPaths {
   std::map<AgentId, Agent> agents_;
   // For each service, the number and the time of the latest version that was judged.
   std::map<std::string, std::pair<std::uint32_t, Time>> versions_;
-  Judged latest_;
+  CachedVerdict latest_;
 };
 
 // Releases a service from the machine that it is tied to if its first launch there has failed, and
 // removes the service's expired notices. Returns the time at which the next notice expires.
-[[nodiscard]] Time review_path_home(Service& service, Time now);
+[[nodiscard]] Time update_path_home(Service& service, Time now);
 
 }  // namespace meseta::services

@@ -10,7 +10,7 @@ namespace meseta::services {
 
 namespace {
 
-using Standing = PathFindings::Standing;
+using Status = PathFindings::Status;
 using Hostnames = std::set<std::string>;
 
 bool share_a_folder(const TaskSpec& a, const TaskSpec& b,
@@ -34,7 +34,7 @@ bool uses_volume_of(const Service& user, const Service& owner) {
   return owner.terms.instances <= 1 && shares_with(user, owner.name);
 }
 
-bool is_at_home(const Service& service, const TaskSpec& task) {
+bool is_tied_by_paths(const Service& service, const TaskSpec& task) {
   const PathHome& home = service.path_home;
   return !home.hostname.empty() && std::ranges::any_of(task.volumes, [&](const Volume& one) {
     return std::ranges::count(home.paths, one.host) > 0;
@@ -44,7 +44,7 @@ bool is_at_home(const Service& service, const TaskSpec& task) {
 // Returns the machines to which the service's instances are tied by host paths, volumes or
 // bindings.
 Hostnames bound_hosts(const Service& service, const TaskSpec& task) {
-  if (is_at_home(service, task)) return {service.path_home.hostname};
+  if (is_tied_by_paths(service, task)) return {service.path_home.hostname};
   Hostnames all;
   const std::uint32_t count = std::max(service.terms.instances, 1U);
   for (const DataVolume& one : service.volumes) {
@@ -81,7 +81,7 @@ bool runs_with(const Service& service, const std::string& path) {
 }
 
 // Joins the first three names for a message, as in `a, b, c and 3 more`.
-std::string some_of(const std::set<std::string>& names) {
+std::string abbreviated_list(const std::set<std::string>& names) {
   constexpr std::size_t kNamedMax = 3;
   std::string text;
   std::size_t count = 0;
@@ -99,7 +99,7 @@ class PathJudge {
       : group_(group), service_(*group.service), agents_(agents), moves_(moves) {
     if (!service_.terms.everywhere) find_homes();
     paths_ = homes_.empty() ? group.paths() : PathGroup{group.service, group.task}.paths();
-    const bool is_any_away = !hosts_that_are(Standing::Absent).empty();
+    const bool is_any_away = !hosts_with_status(Status::Absent).empty();
     for (const auto& [path, written] : paths_) {
       names_.insert(path);
       if (may_be_created(path)) verdict_.created.insert(path);
@@ -111,31 +111,32 @@ class PathJudge {
 
   PathVerdict judge() && {
     for (const PathFindings& agent : agents_) {
-      if (agent.standing == Standing::Answered && suits(agent)) allow(agent);
+      if (agent.status == Status::Answered && suits(agent)) allow(agent);
     }
-    const Hostnames mute = hosts_that_are(Standing::Mute);
+    const Hostnames mute = hosts_with_status(Status::CannotAnswer);
     const bool is_known = !verdict_.allowed.empty();
     for (const PathFindings& agent : agents_) {
-      if (agent.standing == Standing::Mute && may_host(agent) &&
+      if (agent.status == Status::CannotAnswer && may_host(agent) &&
           (!is_known || own_.contains(agent.hostname) || service_.terms.everywhere))
         allow(agent);
     }
-    if (own_.empty() && homes_.empty() && !hosts_that_are(Standing::Asked).empty()) {
+    if (own_.empty() && homes_.empty() && !hosts_with_status(Status::Asked).empty()) {
       verdict_.allowed.clear();
       allowed_.clear();
     }
     verdict_.hostnames.assign(allowed_.begin(), allowed_.end());
-    verdict_.reason = homes_.empty() ? "lacks " + some_of(names_)
-                                     : "is not " + some_of(homes_) + ", where its folders are";
-    verdict_.wait = wait();
+    verdict_.reason = homes_.empty()
+                          ? "lacks " + abbreviated_list(names_)
+                          : "is not " + abbreviated_list(homes_) + ", where its folders are";
+    verdict_.wait_reason = wait_reason();
     verdict_.warning = warning(mute);
-    choose_kept();
+    choose_binding_paths();
     return std::move(verdict_);
   }
 
  private:
   void find_homes() {
-    const bool is_pinned = is_at_home(service_, *group_.task);
+    const bool is_pinned = is_tied_by_paths(service_, *group_.task);
     if (moves_ && !is_pinned && !group_.shares_folder) return;
     own_ = present_hosts(service_, *group_.task);
     if (!is_pinned && group_.others.empty()) return;
@@ -156,10 +157,10 @@ class PathJudge {
     }
   }
 
-  [[nodiscard]] Hostnames hosts_that_are(Standing standing) const {
+  [[nodiscard]] Hostnames hosts_with_status(Status standing) const {
     Hostnames all;
     for (const PathFindings& agent : agents_) {
-      if (agent.standing == standing) all.insert(agent.hostname);
+      if (agent.status == standing) all.insert(agent.hostname);
     }
     return all;
   }
@@ -169,7 +170,7 @@ class PathJudge {
   [[nodiscard]] Hostnames hosts_with(const std::string& path, PathKind least) const {
     Hostnames all;
     for (const PathFindings& agent : agents_) {
-      if (agent.standing == Standing::Answered && agent.kinds.at(path) >= least)
+      if (agent.status == Status::Answered && agent.kinds.at(path) >= least)
         all.insert(agent.hostname);
     }
     return all;
@@ -187,7 +188,7 @@ class PathJudge {
     if (is_file(path) || moves_) return false;
     if (home.created && std::ranges::count(home.paths, path) > 0) return true;
     return std::ranges::all_of(agents_, [&](const PathFindings& one) {
-      return one.standing == Standing::Answered && one.kinds.at(path) == PathKind::Missing;
+      return one.status == Status::Answered && one.kinds.at(path) == PathKind::Missing;
     });
   }
 
@@ -226,7 +227,7 @@ class PathJudge {
 
   void allow(const PathFindings& agent) {
     if (!agent.offered) {
-      closed_.insert(agent.hostname);
+      unoffered_.insert(agent.hostname);
       return;
     }
     verdict_.allowed.insert(agent.agent);
@@ -236,13 +237,13 @@ class PathJudge {
   [[nodiscard]] std::string why_missing(const std::string& path) const {
     const Hostnames others =
         hosts_with(path, filled_.contains(path) ? PathKind::Folder : PathKind::EmptyFolder);
-    if (!others.empty()) return path + " is on " + some_of(others);
+    if (!others.empty()) return path + " is on " + abbreviated_list(others);
     if (is_file(path))
       return "no agent has the file " + path + "; put it there, or name it as ./FILE";
-    Hostnames unsure = hosts_that_are(Standing::Absent);
+    Hostnames unsure = hosts_with_status(Status::Absent);
     const bool is_away = !unsure.empty();
-    if (!is_away) unsure = hosts_that_are(Standing::Mute);
-    return path + " may be on " + some_of(unsure) +
+    if (!is_away) unsure = hosts_with_status(Status::CannotAnswer);
+    return path + " may be on " + abbreviated_list(unsure) +
            (is_away ? ", which is unavailable" : ", which cannot check paths") +
            "; if it is not, name the right agent in a constraint";
   }
@@ -252,7 +253,7 @@ class PathJudge {
   [[nodiscard]] std::string why_unfit(const PathFindings& agent, const std::string& path) const {
     const bool is_missing = agent.kinds.at(path) == PathKind::Missing;
     if (const Hostnames users = hosts_of_sharers(path); !users.empty() && !is_missing) {
-      return "is not " + some_of(users) + ", where another service uses " + path +
+      return "is not " + abbreviated_list(users) + ", where another service uses " + path +
              (service_.has_data()
                   ? "; use `meseta data move " + service_.name + " --to " + *users.begin() + "`"
                   : "");
@@ -270,43 +271,43 @@ class PathJudge {
 
   [[nodiscard]] std::string why_not_on(const std::string& hostname) const {
     const auto agent = std::ranges::find(agents_, hostname, &PathFindings::hostname);
-    const std::string stays = "its folders are on " + hostname + ", which ";
+    const std::string prefix = "its folders are on " + hostname + ", which ";
     if (agent == agents_.end()) {
-      return stays +
+      return prefix +
              "does not meet its constraints, or is gone; correct the constraints, and only if the "
              "folders are lost or you have moved them, use `meseta data forget " +
              service_.name + "`";
     }
-    if (agent->standing == Standing::Absent) {
+    if (agent->status == Status::Absent) {
       const bool returns =
           service_.instances.empty() && service_.bindings.empty() && !service_.has_data();
-      return stays + "is unavailable" +
+      return prefix + "is unavailable" +
              (returns ? "; bring it back, and only if its folders are not needed, use `meseta data "
                         "forget " +
                             service_.name + "`"
                       : "");
     }
-    if (closed_.contains(hostname)) return stays + "is drained or deactivated";
+    if (unoffered_.contains(hostname)) return prefix + "is drained or deactivated";
     for (const std::string& path : names_) {
-      if (agent->standing != Standing::Answered || has(*agent, path)) continue;
-      return stays + why_unfit(*agent, path);
+      if (agent->status != Status::Answered || has(*agent, path)) continue;
+      return prefix + why_unfit(*agent, path);
     }
     return "";
   }
 
-  [[nodiscard]] std::string wait() const {
+  [[nodiscard]] std::string wait_reason() const {
     Hostnames needed =
         moves_ || service_.terms.everywhere ? Hostnames() : bound_hosts(service_, *group_.task);
     if (needed.empty() && allowed_.empty()) needed = homes_;
     const auto lacking =
         std::ranges::find_if(needed, [&](const auto& one) { return !allowed_.contains(one); });
     if (lacking == needed.end() && !allowed_.empty()) return "";
-    if (!hosts_that_are(Standing::Asked).empty())
-      return "checks which agents have " + some_of(names_);
+    if (!hosts_with_status(Status::Asked).empty())
+      return "checks which agents have " + abbreviated_list(names_);
     if (lacking != needed.end()) return why_not_on(*lacking);
     if (agents_.empty())
       return "no agent meets its constraints and those of the services that share its folders";
-    if (!closed_.empty()) return why_not_on(*closed_.begin());
+    if (!unoffered_.empty()) return why_not_on(*unoffered_.begin());
     std::string text;
     for (const std::string& path : names_) {
       if (verdict_.created.contains(path)) continue;
@@ -318,7 +319,7 @@ class PathJudge {
 
   [[nodiscard]] std::string warning(const Hostnames& mute) const {
     if (!mute.empty() && !names_.empty()) {
-      return some_of(mute) + " cannot tell whether " + some_of(names_) +
+      return abbreviated_list(mute) + " cannot tell whether " + abbreviated_list(names_) +
              " exists; agents older than 0.4.0 cannot check paths, and create a missing path as a "
              "folder";
     }
@@ -326,21 +327,21 @@ class PathJudge {
     for (const std::string& path : filled_) {
       if (hosts_with(path, PathKind::Other).empty() &&
           hosts_with(path, PathKind::Folder).size() > 1) {
-        return path + " has files on " + some_of(allowed_) +
+        return path + " has files on " + abbreviated_list(allowed_) +
                "; if they differ, choose the agent with a constraint";
       }
     }
     return "";
   }
 
-  void choose_kept() {
-    const bool stays = group_.shares_folder || !verdict_.created.empty();
-    verdict_.alone = (stays || !group_.others.empty()) && own_.empty() && homes_.empty() &&
-                     !service_.terms.everywhere;
-    if (!stays || own_.size() > 1) return;
+  void choose_binding_paths() {
+    const bool is_tied = group_.shares_folder || !verdict_.created.empty();
+    verdict_.starts_alone = (is_tied || !group_.others.empty()) && own_.empty() && homes_.empty() &&
+                            !service_.terms.everywhere;
+    if (!is_tied || own_.size() > 1) return;
     for (const Volume& one : group_.task->volumes) {
       if (group_.shares_folder || verdict_.created.contains(one.host))
-        verdict_.kept.push_back(one.host);
+        verdict_.binding_paths.push_back(one.host);
     }
   }
 
@@ -358,7 +359,7 @@ class PathJudge {
   // unreachable agent.
   std::set<std::string> filled_;
   Hostnames allowed_;
-  Hostnames closed_;  // The machines that would be suitable, but are drained or deactivated.
+  Hostnames unoffered_;  // The machines that would be suitable, but are drained or deactivated.
   PathVerdict verdict_;
 };
 
@@ -384,7 +385,7 @@ PathGroup path_group_of(const State& state, const Service& service, const TaskSp
   for (const Service& other : state.services) {
     if (&other != &service && !other.terms.everywhere &&
         (!other.target.task.volumes.empty() || other.has_data() ||
-         !other.target.task.container.data_of.empty()))
+         !other.target.task.container.data_owner.empty()))
       left.push_back(&other);
   }
   for (std::size_t next = 0; next <= group.others.size(); ++next) {

@@ -27,18 +27,19 @@ namespace meseta::services {
 // What is known about the host paths on one agent that meets the constraints of a group of
 // services.
 struct PathFindings {
-  enum class Standing : std::uint8_t {
+  enum class Status : std::uint8_t {
     Answered,
-    Asked,   // The agent has been asked, and its answer may still arrive.
-    Mute,    // The agent cannot say what it has. For example, agents older than 0.4.0 never answer.
-    Absent,  // The agent is not connected, or has stopped answering.
+    Asked,         // The agent has been asked, and its answer may still arrive.
+    CannotAnswer,  // The agent cannot say what it has. For example, agents older than 0.4.0 never
+                   // answer.
+    Absent,        // The agent is not connected, or has stopped answering.
   };
 
   AgentId agent;
   std::string hostname;
-  Standing standing = Standing::Answered;
+  Status status = Status::Answered;
   bool offered = true;
-  // What the agent has at each path. The map is complete only if `standing` is Answered.
+  // What the agent has at each path. The map is complete only if `status` is Answered.
   std::map<std::string, PathKind> kinds;
 };
 
@@ -61,13 +62,14 @@ struct PathVerdict {
   std::string reason;                  // The reason to show for an agent that is not in `allowed`.
   // The reason why the service must wait: no agent is allowed, or an agent to which an instance is
   // tied is not allowed. Empty if it need not wait.
-  std::string wait;
+  std::string wait_reason;
   // The paths that a launch may create as folders if they are missing.
   std::set<std::string> created;
-  std::vector<std::string> kept;  // The paths that tie the service to the agent on which it starts.
+  std::vector<std::string>
+      binding_paths;  // The paths that tie the service to the agent on which it starts.
   // True if only one instance may start at first, because it determines the agent for all other
   // instances of the group.
-  bool alone = false;
+  bool starts_alone = false;
   std::string warning;
 };
 

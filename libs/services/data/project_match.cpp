@@ -95,8 +95,9 @@ const Project& project_of(const State& state, const Service& service) {
   return service.project;
 }
 
-std::string refusal_of_other(const Stack& stack, const Service& service, const Project& its) {
-  const std::string& other = shown_name(its, stack.space);
+std::string other_project_error(const Stack& stack, const Service& service,
+                                const Project& deployed) {
+  const std::string& other = shown_name(deployed, stack.space);
   std::string text = "'" + service.name + "' in the namespace " + stack.space +
                      " belongs to the project '" + other + "', and this file is the project '" +
                      shown_name(stack.project, stack.space) + "'; " + kProjectAdvice;
@@ -114,7 +115,8 @@ const std::string& shown_name(const Project& project, const std::string& space) 
 }
 
 bool are_same_project(const Project& a, const Project& b, const std::string& space) {
-  return have_same_name(a, b, space) || (a.from_folder && b.from_folder && a.outline == b.outline);
+  return have_same_name(a, b, space) ||
+         (a.from_folder && b.from_folder && a.outline_hash == b.outline_hash);
 }
 
 bool may_be_folder_of(std::string_view folder, std::string_view source) {
@@ -161,11 +163,11 @@ Result<ProjectMatch> match_project(const Stack& stack, const State& state) {
     const Service* const service = state.find(spec.name);
     if (service == nullptr || !holds_anything(*service)) continue;
     match.members.insert(spec.name);
-    const Project& its = project_of(state, *service);
-    met.insert(its.name);
-    if (its.empty() || are_same_project(own, its, stack.space)) continue;
-    if (!stack.takes_over) return refuse(refusal_of_other(stack, *service, its));
-    taken.push_back(&its);
+    const Project& deployed = project_of(state, *service);
+    met.insert(deployed.name);
+    if (deployed.empty() || are_same_project(own, deployed, stack.space)) continue;
+    if (!stack.takes_over) return refuse(other_project_error(stack, *service, deployed));
+    taken.push_back(&deployed);
   }
   if (own.from_folder && !own.names_namespace && !stack.takes_over) {
     if (const std::string why = mismatch_of(stack, state); !why.empty()) {
@@ -175,13 +177,15 @@ Result<ProjectMatch> match_project(const Stack& stack, const State& state) {
     }
   }
   for (const Service& service : state.services) {
-    const Project& its = service.project;
-    const auto is_it = [&](const Project* one) { return have_same_name(*one, its, stack.space); };
-    if (its.empty()) continue;
+    const Project& deployed = service.project;
+    const auto is_it = [&](const Project* one) {
+      return have_same_name(*one, deployed, stack.space);
+    };
+    if (deployed.empty()) continue;
     if (std::ranges::any_of(taken, is_it)) {
       match.members.insert(service.name);
-    } else if (are_same_project(own, its, stack.space)) {
-      if (!met.contains(its.name) && !stack.takes_over) {
+    } else if (are_same_project(own, deployed, stack.space)) {
+      if (!met.contains(deployed.name) && !stack.takes_over) {
         match.neighbours.insert(service.name);
         continue;
       }
@@ -189,9 +193,9 @@ Result<ProjectMatch> match_project(const Stack& stack, const State& state) {
       // A project keeps its name when only its folder is renamed, because a later file may still
       // refer to that name.
       if (own.from_folder && !stack.takes_over) {
-        match.project.name = its.name;
-        match.project.from_folder = its.from_folder;
-        match.project.names_namespace = own.names_namespace || its.names_namespace;
+        match.project.name = deployed.name;
+        match.project.from_folder = deployed.from_folder;
+        match.project.names_namespace = own.names_namespace || deployed.names_namespace;
       }
     }
   }

@@ -2,8 +2,8 @@
 //
 // Two projects are the same if they have a name in common. A namespace that the user has named
 // explicitly counts as a name of the project. If neither file sets a name, two projects are also
-// the same if their Project::outline is equal, because a CI pipeline can check out a project into a
-// different folder on each run.
+// the same if their Project::outline_hash is equal, because a CI pipeline can check out a project
+// into a different folder on each run.
 //
 // Services that were deployed without a project join the project of the first file that matches
 // them.

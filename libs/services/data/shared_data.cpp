@@ -28,7 +28,7 @@ Result<void> check_owner_of(const State& state, const Service& service) {
 
 bool has_folders_of(const TaskSpec& task, const std::string& owner) {
   const auto& others = task.container.other_data;
-  return task.container.data_of == owner ||
+  return task.container.data_owner == owner ||
          std::ranges::count(others, owner, &ContainerSettings::SharedFolder::owner) > 0;
 }
 
@@ -39,7 +39,8 @@ std::set<std::string> written_folders(const std::string& service, const TaskSpec
   const auto add = [&](const std::string& prefix, const Volume& one) {
     if (!one.read_only) all.insert(prefix + one.host.substr(0, one.host.find_last_not_of('/') + 1));
   };
-  const std::string& owner = task.container.data_of.empty() ? service : task.container.data_of;
+  const std::string& owner =
+      task.container.data_owner.empty() ? service : task.container.data_owner;
   for (const Volume& one : task.volumes) add("", one);
   for (const Volume& one : task.container.data_folders) add(owner + "/", one);
   for (const auto& one : task.container.other_data) add(one.owner + "/", one.folder);
@@ -56,7 +57,7 @@ std::string volume_id(const std::string& space, const std::string& service, cons
 
 std::vector<std::string> owners_of(const TaskSpec& task) {
   std::vector<std::string> all;
-  if (!task.container.data_of.empty()) all.push_back(task.container.data_of);
+  if (!task.container.data_owner.empty()) all.push_back(task.container.data_owner);
   for (const auto& one : task.container.other_data) {
     if (std::ranges::count(all, one.owner) == 0) all.push_back(one.owner);
   }
@@ -85,7 +86,7 @@ const DataVolume& use_shared_volume(State& state, const std::string& name) {
 const Service* stopping_writer(const State& state, const Service& service, const TaskSpec& task) {
   if (service.project.empty()) return nullptr;
   const std::set<std::string> own = written_folders(service.name, task);
-  const auto runs = [](const Instance& one) { return !one.is_away(); };
+  const auto runs = [](const Instance& one) { return !one.is_unreachable(); };
   const auto is_own = [&](const std::string& folder) { return own.contains(folder); };
   for (const Service& other : state.services) {
     if (other.removed && std::ranges::any_of(other.instances, runs) &&
@@ -104,7 +105,7 @@ bool shares_with(const Service& service, const std::string& owner) {
 const Service* paused_owner(const State& state, const Service& service) {
   // A service that shares the volume keeps running for as long as the owner's own instance is still
   // running.
-  const auto stays = [](const Instance& one) {
+  const auto keeps_running = [](const Instance& one) {
     return one.index == 0 && one.live() && !one.draining;
   };
   for (const Version* const version :
@@ -113,7 +114,7 @@ const Service* paused_owner(const State& state, const Service& service) {
     for (const std::string& name : owners_of(version->task)) {
       const Service* const owner = state.find(name);
       if (owner == nullptr || !is_paused(*owner, 0)) continue;
-      if (service.terms.job || std::ranges::none_of(owner->instances, stays)) return owner;
+      if (service.terms.job || std::ranges::none_of(owner->instances, keeps_running)) return owner;
     }
   }
   return nullptr;
@@ -130,10 +131,11 @@ TaskSpec with_sharers(const State& state, const Service& owner, TaskSpec task) {
   if (task.container.data_folders.empty()) return task;
   Resources amounts = parse_resources(task.resources).value_or(Resources());
   for (const Service& other : state.services) {
-    const TaskSpec& its = other.target.task;
-    if (other.removed || !has_folders_of(its, owner.name)) continue;
-    task.constraints.insert(task.constraints.end(), its.constraints.begin(), its.constraints.end());
-    const Resources each = resources_of(its);
+    const TaskSpec& sharer_task = other.target.task;
+    if (other.removed || !has_folders_of(sharer_task, owner.name)) continue;
+    task.constraints.insert(task.constraints.end(), sharer_task.constraints.begin(),
+                            sharer_task.constraints.end());
+    const Resources each = resources_of(sharer_task);
     for (std::uint32_t i = 0; !other.terms.job && i < other.terms.instances; ++i) amounts += each;
   }
   task.resources = meseta::to_string(amounts);
@@ -170,8 +172,8 @@ Result<void> check_sharers_may_stop(const State& state, const Change::Subject& s
   return {};
 }
 
-std::string beyond_transfer(const State& state, const Service& service,
-                            const Change::Subject& subject, Change::Kind kind) {
+std::string transfer_warnings(const State& state, const Service& service,
+                              const Change::Subject& subject, Change::Kind kind) {
   std::set<std::string> others;
   for (const Service& user : state.services) {
     const bool is_moved_along =
@@ -212,7 +214,7 @@ std::string unshared_volumes_text(const State& state, const Service& service) {
 
 Result<void> check_unshared(const State& state, Change::Kind kind, const Change::Subject& subject) {
   if (subject.index.value_or(0) != 0 || subject.old) return {};
-  const auto may_run = [](const Instance& one) { return !one.is_away(); };
+  const auto may_run = [](const Instance& one) { return !one.is_unreachable(); };
   for (const Service& other : state.services) {
     const bool wants = kind == Change::Kind::DeleteData && !other.removed;
     if (!shares_with(other, subject.name) ||

@@ -52,8 +52,8 @@ namespace meseta::services {
                                                   const Change::Subject& subject);
 // Returns warnings about related volumes and services that the user may overlook in this transfer.
 // Each warning begins with "; ".
-[[nodiscard]] std::string beyond_transfer(const State& state, const Service& service,
-                                          const Change::Subject& subject, Change::Kind kind);
+[[nodiscard]] std::string transfer_warnings(const State& state, const Service& service,
+                                            const Change::Subject& subject, Change::Kind kind);
 // Returns a warning if the service will get additional, empty volumes while other services share
 // only its first volume. Otherwise returns an empty string.
 [[nodiscard]] std::string unshared_volumes_text(const State& state, const Service& service);

@@ -11,7 +11,7 @@ VolumeGuard VolumeGuard::of_new(std::string_view id) {
   return {.phase = is_copy ? Phase::Incomplete : Phase::Open};
 }
 
-void VolumeGuard::obey(const DataOrder& order) {
+void VolumeGuard::apply_order(const DataOrder& order) {
   using enum DataOrder::Kind;
   const bool is_sealed_for_it = phase == Phase::Sealed && successor == order.successor;
   switch (order.kind) {
@@ -38,7 +38,7 @@ void VolumeGuard::obey(const DataOrder& order) {
   }
 }
 
-std::string VolumeGuard::obstacle() const {
+std::string VolumeGuard::wait_reason() const {
   if (phase == Phase::Open) return "";
   if (phase == Phase::Sealed) return "its data is being copied";
   if (phase == Phase::Retired) return "it is an old copy, as its data has moved to " + hostname;

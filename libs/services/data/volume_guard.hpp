@@ -88,12 +88,12 @@ struct VolumeGuard {
   // Returns the guard for a volume that has no stored guard yet. It is Incomplete if the id marks
   // the volume as a copy, and Open otherwise.
   [[nodiscard]] static VolumeGuard of_new(std::string_view id);
-  void obey(const DataOrder& order);
+  void apply_order(const DataOrder& order);
   [[nodiscard]] bool may_be_filled(std::uint64_t source_seal) const {
     return phase == Phase::Incomplete && seal == source_seal;
   }
   // Returns the reason why no task may use the volume, or an empty string if a task may use it.
-  [[nodiscard]] std::string obstacle() const;
+  [[nodiscard]] std::string wait_reason() const;
 
   friend bool operator==(const VolumeGuard&, const VolumeGuard&) = default;
   template <class Self, class V>

@@ -50,7 +50,7 @@ std::vector<std::string> changed_keys(const TaskSpec& a, const TaskSpec& b) {
   compare("stop_grace", &TaskSpec::stop_grace);
   compare("timeout", &TaskSpec::run_time_max);
   if (a.data != b.data || a.container.data_folders != b.container.data_folders ||
-      a.container.data_of != b.container.data_of ||
+      a.container.data_owner != b.container.data_owner ||
       a.container.other_data != b.container.other_data) {
     keys.emplace_back("data");
   }

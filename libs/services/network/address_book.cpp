@@ -10,12 +10,12 @@ namespace meseta::services {
 
 namespace {
 
-constexpr Duration kRefillRepeat = seconds(2);
+constexpr Duration kRefillRetryInterval = seconds(2);
 // How long to wait after a program's start before sending it a signal. A signal would kill a
 // program that has not installed its handler yet.
-constexpr Duration kHandlerSetup = seconds(3);
+constexpr Duration kFirstSignalDelay = seconds(3);
 
-std::vector<Address> lasting_addresses(const Service& service) {
+std::vector<Address> stable_addresses(const Service& service) {
   if (!service.has_data()) return listed_addresses(service);
   std::vector<Address> all;
   for (const DataVolume& volume : service.volumes) {
@@ -37,7 +37,7 @@ std::vector<Address> lasting_addresses(const Service& service) {
 
 // Returns the task of an instance whose addresses of other services must be kept up to date.
 // Returns null if the instance uses no addresses, is being stopped, or belongs to a job.
-const TaskSpec* following_task(const Service& service, const Instance& instance) {
+const TaskSpec* task_to_refresh(const Service& service, const Instance& instance) {
   if (!instance.live() || service.terms.job) return nullptr;
   const Version* const version = service.version(instance.version);
   if (version == nullptr) return nullptr;
@@ -62,7 +62,7 @@ std::vector<Address> listed_addresses(const Service& service) {
   return all;
 }
 
-bool follow_agents(Service& service, const std::map<AgentId, Text>& ips) {
+bool update_agent_ips(Service& service, const std::map<AgentId, Text>& ips) {
   bool moved = false;
   const auto follow = [&](auto& one) {
     const auto ip = ips.find(one.agent);
@@ -102,14 +102,14 @@ std::set<std::string> AddressBook::update(const Service& service) {
   has_canary_[service.name] = service.canaries() > 0;
   const bool is_fixed = service.target.task.private_network && !service.has_data();
   fixed_[service.name] = is_fixed ? ip_text(service.address) : "";
-  std::vector<Address> present = lasting_addresses(service);
-  if (present == of(service.name)) return {};
+  std::vector<Address> present = stable_addresses(service);
+  if (present == addresses_of(service.name)) return {};
   digests_[service.name] = present.empty() ? 0 : digest_of(present).low();
   addresses_[service.name] = std::move(present);
   return users->second;
 }
 
-const std::vector<Address>& AddressBook::of(const std::string& service) const {
+const std::vector<Address>& AddressBook::addresses_of(const std::string& service) const {
   static const std::vector<Address> kNone;
   const auto found = addresses_.find(service);
   return found == addresses_.end() ? kNone : found->second;
@@ -130,9 +130,9 @@ std::uint64_t AddressBook::digest(const TaskSpec& task, bool with_signal) const 
   return parts.empty() ? 1 : digest_of(parts).low() | 1U;
 }
 
-std::string AddressBook::lacking(const TaskSpec& task) const {
+std::string AddressBook::first_unresolved(const TaskSpec& task) const {
   for (const std::string& name : task.uses) {
-    if (of(name).empty()) return name;
+    if (addresses_of(name).empty()) return name;
   }
   return "";
 }
@@ -141,9 +141,9 @@ std::string AddressBook::lacking(const TaskSpec& task) const {
 // service replaces the instance only once. While that service has a canary, all versions are used
 // in turn, so that the canary gets only its share. The addresses of a service with data have no
 // version, and all instances get the first of them.
-void AddressBook::equip(const TaskSpec& task, Instance& instance) const {
+void AddressBook::assign_peers(const TaskSpec& task, Instance& instance) const {
   for (const std::string& name : task.uses) {
-    const std::vector<Address>& all = of(name);
+    const std::vector<Address>& all = addresses_of(name);
     std::vector<const Address*> latest;
     for (const Address& one : all) {
       if (one.version == all.back().version || has_canary_.at(name)) latest.push_back(&one);
@@ -152,56 +152,57 @@ void AddressBook::equip(const TaskSpec& task, Instance& instance) const {
     instance.peers.push_back({name, *latest[turn % latest.size()]});
     if (!fixed_.at(name).empty()) instance.peers.back().at.address = fixed_.at(name);
   }
-  instance.filled = digest(task, false);
-  instance.refilled = digest(task, true);
+  instance.templates_digest = digest(task, false);
+  instance.refilled_digest = digest(task, true);
 }
 
 bool AddressBook::needs_restart(const TaskSpec& task, const Instance& instance) const {
   // Do not restart the instance while a used service has no address, because its replacement could
   // not start.
-  if (!lacking(task).empty()) return false;
+  if (!first_unresolved(task).empty()) return false;
   const auto is_gone = [&](const Peer& peer) {
-    const std::vector<Address>& all = of(peer.service);
+    const std::vector<Address>& all = addresses_of(peer.service);
     const auto fixed = fixed_.find(peer.service);
-    const bool stays = fixed != fixed_.end() && fixed->second == peer.at.address;
+    const bool is_fixed = fixed != fixed_.end() && fixed->second == peer.at.address;
     return std::none_of(all.begin(), all.end(), [&](const Address& one) {
-      return (stays || one.address == peer.at.address) && one.ports == peer.at.ports;
+      return (is_fixed || one.address == peer.at.address) && one.ports == peer.at.ports;
     });
   };
-  return instance.filled != digest(task, false) ||
+  return instance.templates_digest != digest(task, false) ||
          std::any_of(instance.peers.begin(), instance.peers.end(), is_gone);
 }
 
 Time AddressBook::refill(const InstanceFacts& facts, Instance& instance, Host& host,
                          Time now) const {
-  const Time started = instance.unchanged.value_or(now) + kHandlerSetup;
+  const Time started = instance.unchanged.value_or(now) + kFirstSignalDelay;
   const bool listens = instance.checked && instance.healthy;
   if (!listens && !instance.proven && now < started) return started;
   const std::uint64_t wanted = digest(facts.task, true);
-  if (std::exchange(instance.refill_digest, wanted) != wanted) {
+  if (std::exchange(instance.pending_digest, wanted) != wanted) {
     const auto clock =
         static_cast<std::uint64_t>(std::max<std::int64_t>(host.wall_time(now).ns, 0));
     instance.refill_ticket = std::max(instance.refill_ticket + 1, clock);
   } else if (now < instance.refill_at) {
     return instance.refill_at;
   }
-  instance.refill_at = now + kRefillRepeat;
-  instance.refilled = host.refill(facts, instance.refill_ticket) ? wanted : 0;
-  return instance.refilled == wanted ? now : instance.refill_at;
+  instance.refill_at = now + kRefillRetryInterval;
+  instance.refilled_digest = host.refill(facts, instance.refill_ticket) ? wanted : 0;
+  return instance.refilled_digest == wanted ? now : instance.refill_at;
 }
 
-Time AddressBook::follow(Service& service, Host& host, Time now, std::set<Text>& stale) const {
+Time AddressBook::refresh_instances(Service& service, Host& host, Time now,
+                                    std::set<Text>& stale) const {
   Time next = kTimeMax;
   for (Instance& instance : service.instances) {
-    const TaskSpec* const task = following_task(service, instance);
+    const TaskSpec* const task = task_to_refresh(service, instance);
     if (task == nullptr) continue;
     bool restarts = needs_restart(*task, instance);
-    const bool refills = instance.refilled != digest(*task, true);
+    const bool refills = instance.refilled_digest != digest(*task, true);
     const bool runs = instance.is_running() && instance.confirmed;
     instance.stale_since =
         runs && (restarts || refills) ? std::min(instance.stale_since, now) : kTimeMax;
     if (runs && refills) {
-      restarts = restarts || now >= instance.stale_since + kRefillPatience;
+      restarts = restarts || now >= instance.stale_since + kRefillTimeout;
       next = std::min(next, refill({service, *task, instance, addresses_}, instance, host, now));
     }
     if (restarts) stale.insert(instance.task);
@@ -209,22 +210,22 @@ Time AddressBook::follow(Service& service, Host& host, Time now, std::set<Text>&
   return next;
 }
 
-AddressBook::Laggard AddressBook::laggard(const State& state, const Service& service,
-                                          Time now) const {
+AddressBook::StaleUser AddressBook::find_stale_user(const State& state, const Service& service,
+                                                    Time now) const {
   const auto users = users_.find(service.name);
   if (users == users_.end() || service.has_data() || service.terms.instances == 0) return {};
   for (const std::string& name : users->second) {
     const Service* const user = state.find(name);
     if (user == nullptr) continue;
     for (const Instance& instance : user->instances) {
-      const TaskSpec* const task = following_task(*user, instance);
+      const TaskSpec* const task = task_to_refresh(*user, instance);
       if (task == nullptr || !instance.healthy) continue;
       // A pending restart is waited for only if the instance needs this service to start. Such
       // dependencies form no cycle, so no service ends up waiting for itself.
-      const std::vector<std::string> used = state.used_by(*task);
+      const std::vector<std::string> used = state.services_used_by(*task);
       const bool needs = std::find(used.begin(), used.end(), service.name) != used.end();
-      const bool is_stale =
-          instance.refilled != digest(*task, true) || (needs && needs_restart(*task, instance));
+      const bool is_stale = instance.refilled_digest != digest(*task, true) ||
+                            (needs && needs_restart(*task, instance));
       const Time until = std::min(instance.stale_since, now) + service.terms.update.timeout;
       if (is_stale && now < until) return {name, until};
     }

@@ -24,13 +24,13 @@ namespace meseta::services {
 
 // Updates the addresses of the service's instances and volumes to the current IP addresses of their
 // agents. Returns true if any address has changed.
-[[nodiscard]] bool follow_agents(Service& service, const std::map<AgentId, Text>& ips);
+[[nodiscard]] bool update_agent_ips(Service& service, const std::map<AgentId, Text>& ips);
 
 class AddressBook {
  public:
   // How long an instance's templates may stay outdated while refills are attempted. After that, the
   // instance is replaced.
-  static constexpr Duration kRefillPatience = seconds(30);
+  static constexpr Duration kRefillTimeout = seconds(30);
 
   // Rebuilds the book from the state. Call it after each change of the desired state.
   void rebuild(const State& state);
@@ -41,26 +41,28 @@ class AddressBook {
 
   // Returns the first service in the task's `uses` that has no address, or an empty string if all
   // have one.
-  [[nodiscard]] std::string lacking(const TaskSpec& task) const;
-  // Gives an instance its addresses of other services before it is launched. lacking() must be
-  // empty for the task.
-  void equip(const TaskSpec& task, Instance& instance) const;
+  [[nodiscard]] std::string first_unresolved(const TaskSpec& task) const;
+  // Gives an instance its addresses of other services before it is launched. first_unresolved()
+  // must be empty for the task.
+  void assign_peers(const TaskSpec& task, Instance& instance) const;
   // Refills the templates of the service's instances that contain outdated addresses, and adds the
   // instances that need a restart instead to `stale`. Returns the time at which the function must
   // be called again.
-  [[nodiscard]] Time follow(Service& service, Host& host, Time now, std::set<Text>& stale) const;
+  [[nodiscard]] Time refresh_instances(Service& service, Host& host, Time now,
+                                       std::set<Text>& stale) const;
 
-  struct Laggard {
+  struct StaleUser {
     // The name of the service that still has old addresses, or empty if there is no such service.
     std::string service;
     Time until = kTimeMax;
   };
   // Returns another service that may still send clients to old addresses of `service`, and the time
   // until which to wait for it.
-  [[nodiscard]] Laggard laggard(const State& state, const Service& service, Time now) const;
+  [[nodiscard]] StaleUser find_stale_user(const State& state, const Service& service,
+                                          Time now) const;
 
  private:
-  [[nodiscard]] const std::vector<Address>& of(const std::string& service) const;
+  [[nodiscard]] const std::vector<Address>& addresses_of(const std::string& service) const;
   [[nodiscard]] std::uint64_t digest(const TaskSpec& task, bool with_signal) const;
   [[nodiscard]] bool needs_restart(const TaskSpec& task, const Instance& instance) const;
   [[nodiscard]] Time refill(const InstanceFacts& facts, Instance& instance, Host& host,

@@ -28,14 +28,14 @@ void AddressPool::mark(const State& state) {
   }
 }
 
-void AddressPool::look_at_all() {
+void AddressPool::rescan() {
   taken_.assign(size_, false);
   free_ = size_;
   users_.mark_all(*this);
 }
 
-bool AddressPool::has(std::size_t count) {
-  if (free_ < count) look_at_all();
+bool AddressPool::has_free(std::size_t count) {
+  if (free_ < count) rescan();
   return free_ >= count;
 }
 
@@ -47,11 +47,12 @@ Ip AddressPool::take() {
   return ip;
 }
 
-bool AddressPool::equip(Service& service) {
+bool AddressPool::assign_addresses(Service& service) {
   if (!service.target.task.private_network || service.terms.job) return true;
   const std::size_t wanted = std::max<std::size_t>(
       service.index_addresses.size(), service.has_data() ? service.terms.instances : 0);
-  if (!has(wanted - service.index_addresses.size() + (service.address == 0 ? 1 : 0))) return false;
+  if (!has_free(wanted - service.index_addresses.size() + (service.address == 0 ? 1 : 0)))
+    return false;
   if (service.address == 0) service.address = take();
   while (service.index_addresses.size() < wanted) service.index_addresses.push_back(take());
   return true;

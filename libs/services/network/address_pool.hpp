@@ -31,15 +31,15 @@ class AddressPool {
   void mark(const State& state);
   // Returns true if at least `count` addresses are free, so that take() can be called that many
   // times.
-  [[nodiscard]] bool has(std::size_t count);
+  [[nodiscard]] bool has_free(std::size_t count);
   [[nodiscard]] Ip take();
   // Gives a service in the private network the addresses that it still lacks. Returns false if too
   // few addresses are free.
-  [[nodiscard]] bool equip(Service& service);
+  [[nodiscard]] bool assign_addresses(Service& service);
 
  private:
   void mark(Ip ip);
-  void look_at_all();
+  void rescan();
 
   Ip first_;
   std::uint32_t size_;

@@ -11,7 +11,7 @@ std::string ip_text(Ip ip) {
   return text;
 }
 
-Ip ip_in(std::string_view text) {
+Ip parse_ip(std::string_view text) {
   Ip ip = 0;
   for (int part = 0; part < 4; ++part) {
     const std::size_t end = part == 3 ? text.size() : text.find('.');
@@ -25,7 +25,7 @@ Ip ip_in(std::string_view text) {
 
 Result<IpRange> IpRange::parse(std::string_view text) {
   const std::size_t slash = text.find('/');
-  const Ip first = slash == std::string_view::npos ? 0 : ip_in(text.substr(0, slash));
+  const Ip first = slash == std::string_view::npos ? 0 : parse_ip(text.substr(0, slash));
   const std::uint64_t prefix = read_number(text.substr(slash + 1)).value_or(0);
   const Ip top = first >> 24U;
   if (top == 0 || top == 127 || top >= 224 || prefix < kPrefixMin || prefix > kPrefixMax)

@@ -16,7 +16,7 @@ namespace meseta::services {
 
 [[nodiscard]] std::string ip_text(Ip ip);
 // Parses an IPv4 address in dotted notation. Returns 0 if the text is not an address.
-[[nodiscard]] Ip ip_in(std::string_view text);
+[[nodiscard]] Ip parse_ip(std::string_view text);
 
 struct IpRange {
   static constexpr std::uint32_t kPrefixMin = 8;

@@ -10,7 +10,7 @@ namespace {
 // Returns `NAMESPACE/NAME` for each allowed namespace and each name that the service has there.
 std::set<std::string> offered_names(const std::string& name, const Terms& terms) {
   std::set<std::string> all;
-  for (const std::string& space : terms.allowed) {
+  for (const std::string& space : terms.allowed_namespaces) {
     all.insert(space + "/" + name);
     for (const std::string& alias : terms.aliases) all.insert(space + "/" + alias);
   }
@@ -21,14 +21,14 @@ std::string namespace_in_offer(const std::string& item) { return item.substr(0, 
 
 }  // namespace
 
-std::vector<std::string> unagreed_names(
+std::vector<std::string> names_pending_consent(
     const std::string& name, const Terms& next, const Terms* present,
     const std::function<bool(const std::string& space)>& speaks_for) {
   std::set<std::string> agreed;
   std::set<std::string> pending;
   if (present != nullptr) {
     agreed = offered_names(name, *present);
-    pending.insert(present->unagreed.begin(), present->unagreed.end());
+    pending.insert(present->pending_consent.begin(), present->pending_consent.end());
   }
   std::vector<std::string> unagreed;
   for (const std::string& item : offered_names(name, next)) {
@@ -42,7 +42,7 @@ std::vector<std::string> unagreed_names(
 
 std::vector<std::string> namespaces_to_consent(const Terms& terms) {
   std::set<std::string> spaces;
-  for (const std::string& item : terms.unagreed) spaces.insert(namespace_in_offer(item));
+  for (const std::string& item : terms.pending_consent) spaces.insert(namespace_in_offer(item));
   return {spaces.begin(), spaces.end()};
 }
 
@@ -50,8 +50,8 @@ bool has_consented(const NetworkEntry& reader, const NetworkEntry& service,
                    const std::string& name) {
   const bool is_alias = std::ranges::count(service.aliases, name) > 0;
   const std::string item = reader.space + "/" + (is_alias ? name : service.service);
-  return !std::ranges::binary_search(service.joins.unagreed, item) ||
-         std::ranges::binary_search(reader.joins.calls, service.space);
+  return !std::ranges::binary_search(service.membership.pending_consent, item) ||
+         std::ranges::binary_search(reader.membership.accepted_namespaces, service.space);
 }
 
 }  // namespace meseta::services

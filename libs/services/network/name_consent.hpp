@@ -12,15 +12,15 @@
 
 namespace meseta::services {
 
-// Computes Terms::unagreed, the names that still need another namespace's consent, for the service
-// `name` with the new settings `next`. `present` has the current settings, and is null for a new
-// service. `speaks_for` must return true if the author of the change may consent on behalf of a
-// namespace.
-[[nodiscard]] std::vector<std::string> unagreed_names(
+// Computes Terms::pending_consent, the names that still need another namespace's consent, for the
+// service `name` with the new settings `next`. `present` has the current settings, and is null for
+// a new service. `speaks_for` must return true if the author of the change may consent on behalf of
+// a namespace.
+[[nodiscard]] std::vector<std::string> names_pending_consent(
     const std::string& name, const Terms& next, const Terms* present,
     const std::function<bool(const std::string& space)>& speaks_for);
 
-// Returns the namespaces whose consent is still needed according to Terms::unagreed, without
+// Returns the namespaces whose consent is still needed according to Terms::pending_consent, without
 // duplicates.
 [[nodiscard]] std::vector<std::string> namespaces_to_consent(const Terms& terms);
 

@@ -17,7 +17,7 @@ bool is_resolver_word(std::string_view text, std::string_view signs) {
   });
 }
 
-bool is_ipv4_address(std::string_view text) { return text == "0.0.0.0" || ip_in(text) != 0; }
+bool is_ipv4_address(std::string_view text) { return text == "0.0.0.0" || parse_ip(text) != 0; }
 
 // Counts the 16-bit groups in a part of an IPv6 address that contains no `::`. Returns nothing if
 // the part is malformed. If `is_last` is true, the part may end in an IPv4 address, which counts as
@@ -52,7 +52,7 @@ bool is_host_name(std::string_view text) { return is_resolver_word(text, "-._");
 
 bool is_resolver_option(std::string_view text) { return is_resolver_word(text, "-_:"); }
 
-std::optional<ContainerSettings::Pair> extra_host_in(std::string_view text) {
+std::optional<ContainerSettings::Pair> parse_extra_host(std::string_view text) {
   const std::size_t equals = text.find('=');
   if (equals == std::string_view::npos) return std::nullopt;
   const std::string_view name = text.substr(0, equals);

@@ -18,6 +18,6 @@ inline constexpr std::string_view kHostGateway = "host-gateway";
 [[nodiscard]] bool is_resolver_option(std::string_view text);
 // Parses `NAME=ADDRESS`, or returns nothing if the text is invalid. Brackets around the address are
 // allowed, and are removed.
-[[nodiscard]] std::optional<ContainerSettings::Pair> extra_host_in(std::string_view text);
+[[nodiscard]] std::optional<ContainerSettings::Pair> parse_extra_host(std::string_view text);
 
 }  // namespace meseta::services

@@ -30,9 +30,9 @@ std::string network_warnings(const Stack& stack, const State& state) {
   for (const ServiceSpec& spec : stack.services) {
     named.insert(spec.name);
     if (!spec.task.private_network) continue;
-    const bool stays = joins_default_network(spec, stack.space);
-    uses_default = uses_default || stays;
-    if (!stays && leaver.empty() && has_only_default_network(state.find(spec.name)))
+    const bool joins_default = joins_default_network(spec, stack.space);
+    uses_default = uses_default || joins_default;
+    if (!joins_default && leaver.empty() && has_only_default_network(state.find(spec.name)))
       leaver = spec.name;
   }
   std::string lines;

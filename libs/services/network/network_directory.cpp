@@ -22,13 +22,13 @@ Condition unjoined_network(const JoinedNetwork& network, const std::string& what
 
 }  // namespace
 
-void NetworkDirectory::list(const std::string& space, const Space& its, bool present) {
+void NetworkDirectory::update_users(const std::string& space, const Space& entry, bool present) {
   const auto note = [&](std::map<Owner, std::set<std::string>>& by_owner) {
-    std::set<std::string>& spaces = by_owner[its.owner];
+    std::set<std::string>& spaces = by_owner[entry.owner];
     present ? void(spaces.insert(space)) : void(spaces.erase(space));
-    if (spaces.empty()) by_owner.erase(its.owner);
+    if (spaces.empty()) by_owner.erase(entry.owner);
   };
-  for (const auto& [network, use] : its.uses) {
+  for (const auto& [network, use] : entry.uses) {
     Users& users = users_[network];
     note(users.all);
     if (use.is_open) note(users.open);
@@ -54,9 +54,9 @@ void NetworkDirectory::put(const std::string& space, const Owner& owner, const S
   }
   Space& known = spaces_[space];
   if (known.owner != next.owner || known.uses != next.uses) {
-    list(space, known, false);
+    update_users(space, known, false);
     known = std::move(next);
-    list(space, known, true);
+    update_users(space, known, true);
   }
   if (!known.uses.empty()) return;
   spaces_.erase(space);
@@ -65,10 +65,10 @@ void NetworkDirectory::put(const std::string& space, const Owner& owner, const S
 
 const NetworkDirectory::Use* NetworkDirectory::use_of(const std::string& space,
                                                       const std::string& network) const {
-  const auto its = spaces_.find(space);
-  if (its == spaces_.end()) return nullptr;
-  const auto use = its->second.uses.find(network_key(network));
-  return use == its->second.uses.end() ? nullptr : &use->second;
+  const auto entry = spaces_.find(space);
+  if (entry == spaces_.end()) return nullptr;
+  const auto use = entry->second.uses.find(network_key(network));
+  return use == entry->second.uses.end() ? nullptr : &use->second;
 }
 
 // Returns another namespace with the same owner that uses the network, or an empty string if there
@@ -95,8 +95,8 @@ bool NetworkDirectory::is_internal_elsewhere(const std::string& space,
   if (own->is_internal || (owner && users_.at(network_key(network.name)).internal.contains(owner)))
     return true;
   return std::ranges::any_of(network.shared_with, [&](const std::string& other) {
-    const Use* const theirs = use_of(other, network.name);
-    return theirs != nullptr && theirs->is_internal && theirs->shared_with.contains(space);
+    const Use* const other_use = use_of(other, network.name);
+    return other_use != nullptr && other_use->is_internal && other_use->shared_with.contains(space);
   });
 }
 
@@ -104,7 +104,7 @@ bool NetworkDirectory::is_internal_elsewhere(const std::string& space,
 // another file defines as internal. In Docker, the project that defines a network decides this for
 // all services that join it. In Meseta, no file changes what the services of another file can
 // reach.
-std::optional<Condition> NetworkDirectory::review_way_out(
+std::optional<Condition> NetworkDirectory::check_egress(
     const std::string& space, const std::vector<JoinedNetwork>& networks) const {
   std::string names;
   for (const JoinedNetwork& one : networks) {
@@ -123,20 +123,20 @@ std::optional<Condition> NetworkDirectory::review_way_out(
 // result must not reveal whether a namespace of another owner exists, unless that namespace has
 // agreed to share the network. `key` is the name of the key `shared_with` as the user's file writes
 // it.
-std::optional<Condition> NetworkDirectory::review(const std::string& space,
-                                                  const JoinedNetwork& network,
-                                                  const std::string& key) const {
+std::optional<Condition> NetworkDirectory::check_network(const std::string& space,
+                                                         const JoinedNetwork& network,
+                                                         const std::string& key) const {
   const Use* const own = use_of(space, network.name);
   if (own == nullptr) return std::nullopt;
   const Owner& owner = spaces_.at(space).owner;
   bool joins = own->is_declared || own->projects.size() > 1 ||
                !partner_of(space, network.name, false).empty();
   for (const std::string& other : network.shared_with) {
-    const Use* const theirs = use_of(other, network.name);
-    if (other == space || (theirs != nullptr && owner && spaces_.at(other).owner == owner))
+    const Use* const other_use = use_of(other, network.name);
+    if (other == space || (other_use != nullptr && owner && spaces_.at(other).owner == owner))
       continue;
     joins = true;
-    if (theirs != nullptr && theirs->shared_with.contains(space)) continue;
+    if (other_use != nullptr && other_use->shared_with.contains(space)) continue;
     return unjoined_network(network, "does not join " + other + ", which has not agreed",
                             "add " + space + " to " + key + " of the network in " + other);
   }
@@ -150,9 +150,8 @@ std::optional<Condition> NetworkDirectory::review(const std::string& space,
 // Returns a warning if an instance runs on an agent that cannot connect a default network to
 // another namespace. The table in abilities/needs.cpp covers this only for services that have
 // `networks`.
-std::optional<Condition> NetworkDirectory::review_defaults(const std::string& space,
-                                                           const Service& service,
-                                                           const ClusterAbilities& cluster) const {
+std::optional<Condition> NetworkDirectory::check_default_networks(
+    const std::string& space, const Service& service, const ClusterAbilities& cluster) const {
   for (const JoinedNetwork& network :
        networks_of(space, {.project = network_project_of(service)})) {
     if (use_of(space, network.name) == nullptr) continue;
@@ -181,13 +180,14 @@ std::vector<Condition> NetworkDirectory::conditions_of(const std::string& space,
                    "its ports are not published, because all its networks are internal",
                    "add a network that is not internal", "publish"});
   }
-  if (auto found = review_way_out(space, networks)) all.push_back(*std::move(found));
+  if (auto found = check_egress(space, networks)) all.push_back(*std::move(found));
   const std::string key = service.project.empty() ? "`shared_with`" : "`x-meseta.shared_with`";
   for (const JoinedNetwork& network : networks) {
-    if (auto found = review(space, network, key)) all.push_back(*std::move(found));
+    if (auto found = check_network(space, network, key)) all.push_back(*std::move(found));
   }
   if (networks.empty() && cluster != nullptr) {
-    if (auto found = review_defaults(space, service, *cluster)) all.push_back(*std::move(found));
+    if (auto found = check_default_networks(space, service, *cluster))
+      all.push_back(*std::move(found));
   }
   return all;
 }

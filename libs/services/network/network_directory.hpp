@@ -17,7 +17,7 @@ namespace meseta::services {
 class NetworkDirectory {
  public:
   // Identifies the owner of a namespace, or has no value if the owner is unknown. See
-  // NetworkEntry::Joins::owner.
+  // NetworkEntry::Membership::owner.
   using Owner = std::optional<std::string>;
 
   // Replaces the directory's information about the namespace. A state without any network removes
@@ -60,20 +60,19 @@ class NetworkDirectory {
     std::map<Owner, std::set<std::string>> internal;
   };
 
-  void list(const std::string& space, const Space& its, bool present);
+  void update_users(const std::string& space, const Space& entry, bool present);
   [[nodiscard]] const Use* use_of(const std::string& space, const std::string& network) const;
   [[nodiscard]] std::string partner_of(const std::string& space, const std::string& network,
                                        bool only_open) const;
   [[nodiscard]] bool is_internal_elsewhere(const std::string& space,
                                            const JoinedNetwork& network) const;
-  [[nodiscard]] std::optional<Condition> review_way_out(
+  [[nodiscard]] std::optional<Condition> check_egress(
       const std::string& space, const std::vector<JoinedNetwork>& networks) const;
-  [[nodiscard]] std::optional<Condition> review(const std::string& space,
-                                                const JoinedNetwork& network,
-                                                const std::string& key) const;
-  [[nodiscard]] std::optional<Condition> review_defaults(const std::string& space,
-                                                         const Service& service,
-                                                         const ClusterAbilities& cluster) const;
+  [[nodiscard]] std::optional<Condition> check_network(const std::string& space,
+                                                       const JoinedNetwork& network,
+                                                       const std::string& key) const;
+  [[nodiscard]] std::optional<Condition> check_default_networks(
+      const std::string& space, const Service& service, const ClusterAbilities& cluster) const;
 
   std::map<std::string, Space> spaces_;
   // The namespaces that use each network, keyed by network_key().

@@ -31,16 +31,16 @@ Result<void> check_network_names(const State& state) {
   return {};
 }
 
-// Fills in `entry.joins`. An alias that the service has in all networks is not repeated in the
+// Fills in `entry.membership`. An alias that the service has in all networks is not repeated in the
 // lists of the individual networks.
-void add_joins(const Service& service, NetworkEntry& entry) {
-  entry.joins = {.project = network_project_of(service),
-                 .networks = service.terms.networks,
-                 .calls = service.terms.calls,
-                 .unagreed = service.terms.unagreed};
-  if (entry.joins.networks.empty()) return;
+void add_membership(const Service& service, NetworkEntry& entry) {
+  entry.membership = {.project = network_project_of(service),
+                      .networks = service.terms.networks,
+                      .accepted_namespaces = service.terms.calls,
+                      .pending_consent = service.terms.pending_consent};
+  if (entry.membership.networks.empty()) return;
   std::set<std::string> aliases(entry.aliases.begin(), entry.aliases.end());
-  for (JoinedNetwork& network : entry.joins.networks) {
+  for (JoinedNetwork& network : entry.membership.networks) {
     std::erase_if(network.aliases, [&](const std::string& alias) {
       return service.removed || alias == service.name ||
              std::ranges::count(service.terms.aliases, alias) > 0;
@@ -49,7 +49,7 @@ void add_joins(const Service& service, NetworkEntry& entry) {
   }
   entry.aliases.assign(aliases.begin(), aliases.end());
   // As in Docker, a service that has only internal networks publishes no ports.
-  if (are_all_internal(entry.joins.networks)) entry.published.clear();
+  if (are_all_internal(entry.membership.networks)) entry.published.clear();
 }
 
 Result<void> check_joined_networks(const State& state, const Service& service) {
@@ -65,7 +65,8 @@ Result<void> check_joined_networks(const State& state, const Service& service) {
   };
   for (const std::string& name : service.target.task.uses) {
     const Service* const used = state.find(name);
-    if (used == nullptr || used->terms.networks.empty() || !used->terms.allowed.empty() ||
+    if (used == nullptr || used->terms.networks.empty() ||
+        !used->terms.allowed_namespaces.empty() ||
         std::ranges::any_of(used->terms.networks, is_shared))
       continue;
     return refuse("'" + service.name + "' uses '" + name +
@@ -86,10 +87,10 @@ std::optional<NetworkEntry> network_entry_of(const std::string& space, const Ser
                      .service = service.name,
                      .address = service.address,
                      .aliases = service.terms.aliases,
-                     .allowed = service.terms.allowed,
+                     .allowed = service.terms.allowed_namespaces,
                      .published = service.terms.published,
                      .is_single = service.terms.instances == 1 && !service.terms.everywhere};
-  add_joins(service, entry);
+  add_membership(service, entry);
   for (const Ip address : service.index_addresses) entry.indexes.push_back({address});
   std::set<std::string> listed;
   if (!service.terms.job) {
@@ -125,7 +126,7 @@ Result<void> check_private_network(const State& state) {
                     port_text(port.key()) + "; expected each port once");
     }
     if (service.target.task.private_network) continue;
-    for (const std::string& name : state.used_by(service.target.task)) {
+    for (const std::string& name : state.services_used_by(service.target.task)) {
       const Service* const used = state.find(name);
       if (used == nullptr || used->removed || !used->target.task.private_network) continue;
       return refuse("'" + service.name + "' uses '" + name +

@@ -39,22 +39,23 @@ struct NetworkEntry {
   // The facts from which network_reach.hpp derives which other services this service can reach.
   // Agents older than 0.4.0 do not know these fields, so a NetworkUpdate encodes them after all its
   // other fields.
-  struct Joins {
+  struct Membership {
     // A text that identifies the owner of the namespace, so equal texts mean the same owner. It has
     // no value if the owner is unknown.
     std::optional<std::string> owner = {};
     std::string project = {};
     std::vector<JoinedNetwork> networks = {};
     // The namespaces whose service names this service agrees to see in its hosts file.
-    std::vector<std::string> calls = {};
+    std::vector<std::string> accepted_namespaces = {};
     // The names of this service that still need another namespace's consent, each as
     // `NAMESPACE/NAME`.
-    std::vector<std::string> unagreed = {};
+    std::vector<std::string> pending_consent = {};
 
-    friend bool operator==(const Joins&, const Joins&) = default;
+    friend bool operator==(const Membership&, const Membership&) = default;
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
-      visit_all(v, self.owner, self.project, self.networks, self.calls, self.unagreed);
+      visit_all(v, self.owner, self.project, self.networks, self.accepted_namespaces,
+                self.pending_consent);
     }
   };
 
@@ -69,7 +70,7 @@ struct NetworkEntry {
   std::vector<Index> indexes;
   std::vector<Member> members;  // All instances of the service that may be running.
   bool is_single = false;       // True if the service is meant to have exactly one instance.
-  Joins joins = {};
+  Membership membership = {};
 
   [[nodiscard]] std::string key() const { return space + "/" + service; }
 
@@ -82,7 +83,7 @@ struct NetworkEntry {
 };
 
 // Returns the entry for the service, or nothing if neither the service nor any of its instances has
-// an address in the private network. The caller must set `joins.owner`.
+// an address in the private network. The caller must set `membership.owner`.
 [[nodiscard]] std::optional<NetworkEntry> network_entry_of(const std::string& space,
                                                            const Service& service);
 

@@ -25,14 +25,14 @@ void decode_appended(Decoder& decoder, NetworkReport& report) {
 
 void decode_appended(Decoder& decoder, NetworkUpdate& update) {
   if (decoder.done()) return;
-  for (NetworkEntry& entry : update.entries) decoder.decode(entry.joins);
+  for (NetworkEntry& entry : update.entries) decoder.decode(entry.membership);
   if (!decoder.done()) decoder.decode(update.departed);
 }
 
 // Decodes a message. Bytes after the known fields are ignored, because a later release may append
 // more fields.
 template <class Message>
-std::optional<Message> network_message_in(std::string_view bytes) {
+std::optional<Message> decode_network_message(std::string_view bytes) {
   Message message;
   Decoder decoder(kNetworkEncoding);
   decoder.feed(bytes);
@@ -60,7 +60,7 @@ bool is_key(std::string_view text) {
 
 bool is_valid_entry(const NetworkEntry& entry) {
   return is_network_name(entry.space) && is_network_name(entry.service) &&
-         has_valid_names(entry.joins) &&
+         has_valid_names(entry.membership) &&
          std::all_of(entry.aliases.begin(), entry.aliases.end(), is_network_name);
 }
 
@@ -72,7 +72,7 @@ bool is_network_name(std::string_view name) {
   return !name.empty() && name.size() <= kNameBytesMax && has_only(name, "-._");
 }
 
-bool has_valid_names(const NetworkEntry::Joins& joins) {
+bool has_valid_names(const NetworkEntry::Membership& joins) {
   const auto is_valid = [](const JoinedNetwork& one) {
     return is_network_name(one.name) && std::ranges::all_of(one.aliases, is_network_name) &&
            std::ranges::all_of(one.shared_with, is_network_name);
@@ -83,7 +83,7 @@ bool has_valid_names(const NetworkEntry::Joins& joins) {
 
 std::string to_bytes(const NetworkUpdate& update) {
   std::string bytes = network_bytes(update);
-  for (const NetworkEntry& entry : update.entries) bytes += network_bytes(entry.joins);
+  for (const NetworkEntry& entry : update.entries) bytes += network_bytes(entry.membership);
   return bytes + network_bytes(update.departed);
 }
 
@@ -91,7 +91,7 @@ std::string with_receiver(std::string bytes, const NetworkUpdate& update,
                           const Endpoint& receiver) {
   std::string before;
   Encoder encoder(before, kNetworkEncoding);
-  visit_all(encoder, update.revision, update.whole, update.has_all_peers, update.terms);
+  visit_all(encoder, update.revision, update.is_full_table, update.has_all_peers, update.settings);
   bytes.replace(before.size(), network_bytes(update.receiver).size(), network_bytes(receiver));
   return bytes;
 }
@@ -101,11 +101,11 @@ std::string to_bytes(const NetworkReport& report) {
 }
 
 std::optional<NetworkUpdate> read_network_update(std::string_view bytes) {
-  auto update = network_message_in<NetworkUpdate>(bytes);
+  auto update = decode_network_message<NetworkUpdate>(bytes);
   const auto has_key = [](const NetworkPeer& peer) { return is_key(peer.key); };
-  if (!update || update->terms.range.prefix > IpRange::kPrefixMax ||
-      !IpRange::parse(update->terms.range.text()) ||
-      update->terms.tunnel > NetworkTerms::Tunnel::Vxlan ||
+  if (!update || update->settings.range.prefix > IpRange::kPrefixMax ||
+      !IpRange::parse(update->settings.range.text()) ||
+      update->settings.tunnel > NetworkSettings::Tunnel::Vxlan ||
       !std::all_of(update->entries.begin(), update->entries.end(), is_valid_entry) ||
       !std::all_of(update->peers.begin(), update->peers.end(), has_key)) {
     return std::nullopt;
@@ -114,7 +114,7 @@ std::optional<NetworkUpdate> read_network_update(std::string_view bytes) {
 }
 
 std::optional<NetworkReport> read_network_report(std::string_view bytes) {
-  auto report = network_message_in<NetworkReport>(bytes);
+  auto report = decode_network_message<NetworkReport>(bytes);
   if (!report || !is_key(report->key) || report->faults.size() > NetworkReport::kFaultsMax ||
       std::max({report->used_ports.size(), report->unreached.size(), report->silent.size()}) >
           NetworkReport::kListMax) {
@@ -124,7 +124,7 @@ std::optional<NetworkReport> read_network_report(std::string_view bytes) {
     text.resize(std::min(text.size(), NetworkReport::kTextBytesMax));
     std::erase_if(text, [](char letter) { return letter < ' ' || letter > '~'; });
   };
-  clean(report->obstacle);
+  clean(report->problem);
   clean(report->failure);
   std::ranges::for_each(report->faults, clean);
   return report;

@@ -16,13 +16,13 @@
 
 namespace meseta::services {
 
-struct NetworkTerms {
+struct NetworkSettings {
   enum class Tunnel : std::uint8_t { WireGuard, Vxlan };
 
   IpRange range;
   Tunnel tunnel = Tunnel::WireGuard;
 
-  friend bool operator==(const NetworkTerms&, const NetworkTerms&) = default;
+  friend bool operator==(const NetworkSettings&, const NetworkSettings&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.range, self.tunnel);
@@ -64,14 +64,14 @@ struct NetworkUpdate {
   std::uint64_t revision = 0;
   // True if the update contains the whole table. The agent then removes all other entries, except
   // for the entries of the namespaces in `kept`.
-  bool whole = false;
+  bool is_full_table = false;
   // True if `peers` is complete, so that the agent removes all other peers. It is false at first
   // with a new leader, which does not know the agents that are down but whose instances still run.
   bool has_all_peers = false;
-  NetworkTerms terms;
-  // The endpoint of the peer that receives this update. It is set only if `whole` is true.
+  NetworkSettings settings;
+  // The endpoint of the peer that receives this update. It is set only if `is_full_table` is true.
   Endpoint receiver;
-  std::vector<std::string> kept;
+  std::vector<std::string> kept_namespaces;
   std::vector<NetworkEntry> entries;
   std::vector<std::string> removed;  // The NetworkEntry::key() of each entry that has been removed.
   std::vector<NetworkPeer> peers;
@@ -84,8 +84,9 @@ struct NetworkUpdate {
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
-    visit_all(v, self.revision, self.whole, self.has_all_peers, self.terms, self.receiver,
-              self.kept, self.entries, self.removed, self.peers, self.masters);
+    visit_all(v, self.revision, self.is_full_table, self.has_all_peers, self.settings,
+              self.receiver, self.kept_namespaces, self.entries, self.removed, self.peers,
+              self.masters);
   }
 };
 
@@ -94,8 +95,8 @@ struct NetworkReport {
   static constexpr std::size_t kFaultsMax = 8;
   static constexpr std::size_t kTextBytesMax = 300;
 
-  std::string obstacle;  // The reason why the agent can never join the private network, or empty.
-  std::string failure;   // The reason why the agent could not apply the latest update, or empty.
+  std::string problem;  // The reason why the agent can never join the private network, or empty.
+  std::string failure;  // The reason why the agent could not apply the latest update, or empty.
   std::uint64_t applied = 0;  // The revision of the latest update that the agent has applied.
   Ip router = 0;              // The address of the agent's router, or 0 if the agent has no router.
   std::string key;
@@ -116,7 +117,7 @@ struct NetworkReport {
   friend bool operator==(const NetworkReport&, const NetworkReport&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
-    visit_all(v, self.obstacle, self.failure, self.applied, self.router, self.key, self.used_ports,
+    visit_all(v, self.problem, self.failure, self.applied, self.router, self.key, self.used_ports,
               self.unreached);
   }
 };
@@ -135,6 +136,6 @@ struct NetworkReport {
 // Returns true if `name` is a valid name in the private network. It must have 1 to 189 characters,
 // which are letters, digits, `-`, `.` or `_`.
 [[nodiscard]] bool is_network_name(std::string_view name);
-[[nodiscard]] bool has_valid_names(const NetworkEntry::Joins& joins);
+[[nodiscard]] bool has_valid_names(const NetworkEntry::Membership& joins);
 
 }  // namespace meseta::services

@@ -37,7 +37,8 @@ std::string network_key(const std::string& name) {
       .append(kDefaultNetworkSuffix);
 }
 
-std::vector<JoinedNetwork> networks_of(const std::string& space, const NetworkEntry::Joins& joins) {
+std::vector<JoinedNetwork> networks_of(const std::string& space,
+                                       const NetworkEntry::Membership& joins) {
   if (!joins.networks.empty()) return joins.networks;
   std::vector<JoinedNetwork> defaults{{.name = space + std::string(kDefaultNetworkSuffix)}};
   if (!joins.project.empty() && joins.project != space)
@@ -58,7 +59,7 @@ bool are_all_internal(const std::vector<JoinedNetwork>& networks) {
 // In a label, only the owner's name can contain a slash. That name comes last, so different inputs
 // never produce the same label.
 Reach reach_of(const NetworkEntry& entry) {
-  const NetworkEntry::Joins& joins = entry.joins;
+  const NetworkEntry::Membership& joins = entry.membership;
   const std::vector<JoinedNetwork> networks = networks_of(entry.space, joins);
   Reach reach;
   const auto meet = [&](const JoinedNetwork& network, const std::string& label) {

@@ -46,7 +46,7 @@ struct Reach {
 [[nodiscard]] std::string network_key(const std::string& name);
 // Returns the networks that a service has joined, or its default networks if it names none.
 [[nodiscard]] std::vector<JoinedNetwork> networks_of(const std::string& space,
-                                                     const NetworkEntry::Joins& joins);
+                                                     const NetworkEntry::Membership& joins);
 // Returns true if the network is not external, and is named after the project or the namespace.
 [[nodiscard]] bool is_private_to_project(const JoinedNetwork& network, const std::string& space,
                                          const std::string& project);

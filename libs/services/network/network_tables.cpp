@@ -23,10 +23,10 @@ void NetworkTables::Delivery::encode(
 
 // The first revision is derived from the clock, so that it differs from a revision of an earlier
 // leader, which an agent may still report.
-NetworkTables::NetworkTables(NetworkTerms terms, Time now)
-    : terms_(terms),
+NetworkTables::NetworkTables(NetworkSettings settings, Time now)
+    : settings_(settings),
       awaits_agents_until_(now + kAgentsWait),
-      knows_all_peers_at_(now + kPeerMemory),
+      knows_all_peers_at_(now + kPeerRetention),
       revision_(static_cast<std::uint64_t>(now.ns) >> 1U) {}
 
 NetworkTables::Entry NetworkTables::without_unknown_servers(const Entry& entry) const {
@@ -57,7 +57,7 @@ NetworkTables::Entry NetworkTables::without_unknown_servers(const Entry& entry) 
 void NetworkTables::put(const Entry& entry) {
   const std::string key = entry->key();
   outside_range_.erase(key);
-  if (entry->address != 0 && !terms_.range.contains(entry->address)) outside_range_.insert(key);
+  if (entry->address != 0 && !settings_.range.contains(entry->address)) outside_range_.insert(key);
   const Entry sent = without_unknown_servers(entry);
   sent == entry ? void(withheld_.erase(key)) : void(withheld_[key] = entry);
   if (std::exchange(entries_[key], sent) == sent) return;
@@ -74,10 +74,10 @@ void NetworkTables::remove(const std::string& key) {
   has_changed_ = true;
 }
 
-void NetworkTables::keep(std::set<std::string> spaces) {
-  if (spaces == kept_) return;
-  kept_ = std::move(spaces);
-  starts_over_ = has_changed_ = true;
+void NetworkTables::set_kept_namespaces(std::set<std::string> spaces) {
+  if (spaces == kept_namespaces_) return;
+  kept_namespaces_ = std::move(spaces);
+  resends_all_ = has_changed_ = true;
 }
 
 void NetworkTables::set_masters(std::vector<Endpoint> masters) {
@@ -90,7 +90,7 @@ void NetworkTables::set_masters(std::vector<Endpoint> masters) {
 // Agents report their existing addresses to a new leader, and some report late. So a new router
 // gets an address that is derived from a hash of its endpoint, which is unlikely to be in use.
 Ip NetworkTables::router_for(const Endpoint& endpoint, Ip wish) {
-  const IpRange range = terms_.range.routers();
+  const IpRange range = settings_.range.routers();
   if (routers_.size() == range.size()) return 0;
   Ip router = range.contains(wish)
                   ? wish
@@ -100,7 +100,7 @@ Ip NetworkTables::router_for(const Endpoint& endpoint, Ip wish) {
   return router;
 }
 
-void NetworkTables::hear(const Sender& sender, NetworkReport report) {
+void NetworkTables::on_report(const Sender& sender, NetworkReport report) {
   const auto [found, is_new] = sessions_.try_emplace(sender.link);
   // An agent whose IP address has changed keeps its ids and its router, so remove the peer at its
   // old endpoint.
@@ -120,9 +120,9 @@ void NetworkTables::hear(const Sender& sender, NetworkReport report) {
       is_new && before != peers_.end() && before->second.peer.agents != sender.agents &&
       report.router != 0 && report.router != before->second.peer.router)
     forget_peer(before);
-  Known& known = peers_[sender.endpoint];
+  KnownPeer& known = peers_[sender.endpoint];
   NetworkPeer peer{sender.endpoint, sender.agents, known.peer.router, report.key};
-  if (peer.router == 0 && report.obstacle.empty())
+  if (peer.router == 0 && report.problem.empty())
     peer.router = router_for(sender.endpoint, report.router);
   if (known.peer != peer) {
     peers_by_agents_.erase({known.peer.agents, sender.endpoint});
@@ -141,14 +141,14 @@ void NetworkTables::hear(const Sender& sender, NetworkReport report) {
     while (!unanswered.empty() && unanswered.front().first <= report.applied)
       unanswered.pop_front();
   }
-  has_newcomers_ =
-      has_newcomers_ || (!session.follows && (!entries_.empty() || report.router != 0));
-  session.away_since = session.follows || report.router != 0 ? known.away_since : kTimeMax;
+  has_new_sessions_ =
+      has_new_sessions_ || (!session.has_full_table && (!entries_.empty() || report.router != 0));
+  session.away_since = session.has_full_table || report.router != 0 ? known.away_since : kTimeMax;
   session.sender = sender;
   session.report = std::move(report);
 }
 
-void NetworkTables::lose(Link link, Time now) {
+void NetworkTables::on_disconnected(Link link, Time now) {
   const auto session = sessions_.extract(link);
   if (!session) return;
   const auto known = peers_.find(session.mapped().sender.endpoint);
@@ -156,7 +156,7 @@ void NetworkTables::lose(Link link, Time now) {
   known->second.lost_at = now;
   lost_.emplace_back(now, known->first);
   const Session& ended = session.mapped();
-  if (ended.follows) known->second.away_since = std::min(known->second.away_since, now);
+  if (ended.has_full_table) known->second.away_since = std::min(known->second.away_since, now);
   if (known->second.peer.router != 0 && ended.report.failure.empty() && !ended.is_late(now))
     known->second.applied = ended.applied;
 }
@@ -171,7 +171,7 @@ void NetworkTables::remove_agent(std::uint64_t agent) {
   if (known != peers_.end() && known->second.peer.agents.size() == 1) forget_peer(known);
 }
 
-void NetworkTables::forget_peer(std::map<Endpoint, Known>::iterator known) {
+void NetworkTables::forget_peer(std::map<Endpoint, KnownPeer>::iterator known) {
   routers_.erase(known->second.peer.router);
   peers_by_agents_.erase({known->second.peer.agents, known->first});
   changed_peers_.insert(known->first);
@@ -180,25 +180,25 @@ void NetworkTables::forget_peer(std::map<Endpoint, Known>::iterator known) {
 }
 
 void NetworkTables::forget_peers(Time now) {
-  for (; !lost_.empty() && now - lost_.front().first >= kPeerMemory; lost_.pop_front()) {
+  for (; !lost_.empty() && now - lost_.front().first >= kPeerRetention; lost_.pop_front()) {
     const auto known = peers_.find(lost_.front().second);
     if (known != peers_.end() && known->second.lost_at == lost_.front().first) forget_peer(known);
   }
   if (knows_all_peers_ || now < knows_all_peers_at_) return;
-  knows_all_peers_ = starts_over_ = has_changed_ = true;
+  knows_all_peers_ = resends_all_ = has_changed_ = true;
   departed_.clear();
 }
 
-NetworkUpdate NetworkTables::frame() const {
+NetworkUpdate NetworkTables::base_update() const {
   return {.revision = revision_,
-          .terms = terms_,
+          .settings = settings_,
           .masters = masters_,
           .departed = {departed_.begin(), departed_.end()}};
 }
 
 NetworkUpdate NetworkTables::take_change() {
   ++revision_;
-  NetworkUpdate change = frame();
+  NetworkUpdate change = base_update();
   for (const std::string& key : std::exchange(changed_entries_, {})) {
     const auto entry = entries_.find(key);
     if (entry == entries_.end()) {
@@ -215,11 +215,11 @@ NetworkUpdate NetworkTables::take_change() {
   return change;
 }
 
-NetworkUpdate NetworkTables::whole() const {
-  NetworkUpdate all = frame();
-  all.whole = true;
+NetworkUpdate NetworkTables::full_update() const {
+  NetworkUpdate all = base_update();
+  all.is_full_table = true;
   all.has_all_peers = knows_all_peers_;
-  all.kept.assign(kept_.begin(), kept_.end());
+  all.kept_namespaces.assign(kept_namespaces_.begin(), kept_namespaces_.end());
   for (const auto& [key, entry] : entries_) all.entries.push_back(*entry);
   for (const auto& [endpoint, known] : peers_) all.peers.push_back(known.peer);
   return all;
@@ -229,22 +229,22 @@ std::vector<NetworkTables::Delivery> NetworkTables::take_updates(Time now) {
   constexpr std::size_t kUnansweredMax = 1'000;
   forget_peers(now);
   const bool has_change = std::exchange(has_changed_, false);
-  const bool starts_over = std::exchange(starts_over_, false);
-  if (!std::exchange(has_newcomers_, false) && !has_change) return {};
+  const bool starts_over = std::exchange(resends_all_, false);
+  if (!std::exchange(has_new_sessions_, false) && !has_change) return {};
   std::vector<Delivery> all{{.update = has_change ? take_change() : NetworkUpdate()}};
   for (auto& [link, session] : sessions_) {
-    const bool begins = !session.follows && session.report.obstacle.empty() &&
+    const bool begins = !session.has_full_table && session.report.problem.empty() &&
                         (!entries_.empty() || session.report.router != 0);
-    if (!begins && !(session.follows && has_change)) continue;
+    if (!begins && !(session.has_full_table && has_change)) continue;
     if (session.unanswered.size() == kUnansweredMax) session.unanswered.pop_back();
     session.unanswered.emplace_back(revision_, now);
-    session.follows = true;
+    session.has_full_table = true;
     if (!begins && !starts_over) {
       all.front().links.push_back(link);
       continue;
     }
     if (all.size() == 1)
-      all.emplace_back(Delivery{.update = whole()}).update.receiver = session.sender.endpoint;
+      all.emplace_back(Delivery{.update = full_update()}).update.receiver = session.sender.endpoint;
     all.back().links.push_back(link);
     all.back().receivers.push_back(session.sender.endpoint);
   }
@@ -276,8 +276,8 @@ std::uint64_t NetworkTables::applied_by_all(Time now) const {
   std::uint64_t applied = revision_;
   for (const auto& [link, session] : sessions_) {
     const NetworkReport& report = session.report;
-    if (report.obstacle.empty() && report.failure.empty() && !session.is_late(now) &&
-        (session.follows || report.router != 0 || !entries_.empty())) {
+    if (report.problem.empty() && report.failure.empty() && !session.is_late(now) &&
+        (session.has_full_table || report.router != 0 || !entries_.empty())) {
       applied = std::min(applied, session.applied);
     }
   }
@@ -287,7 +287,7 @@ std::uint64_t NetworkTables::applied_by_all(Time now) const {
        ++lost) {
     const auto found = peers_.find(lost->second);
     if (found == peers_.end() || found->second.lost_at != lost->first) continue;
-    const Known& known = found->second;
+    const KnownPeer& known = found->second;
     if (known.applied && known.away_since > now - kAgentsWait &&
         !silent.contains(known.peer.agents.front()))
       applied = std::min(applied, *known.applied);
@@ -326,12 +326,14 @@ std::string NetworkTables::path_problem(
   for (const std::uint64_t agent : session.report.silent) {
     const auto other = by_agent.find(agent);
     if (other == by_agent.end()) continue;
-    const Sender& its = other->second->sender;
+    const Sender& peer_sender = other->second->sender;
     if (std::ranges::count(other->second->report.silent, own.agents.front()) == 0) {
-      return its.hostname + " does not answer in the private network, so connections avoid its " +
+      return peer_sender.hostname +
+             " does not answer in the private network, so connections avoid its " +
              "instances; the machine is down or unreachable";
     }
-    const auto& [first, second] = own.link < its.link ? std::tie(own, its) : std::tie(its, own);
+    const auto& [first, second] =
+        own.link < peer_sender.link ? std::tie(own, peer_sender) : std::tie(peer_sender, own);
     return "the private network carries no packets between " + first.hostname + " and " +
            second.hostname + ", although both are running; " + ports(first, second);
   }
@@ -340,9 +342,10 @@ std::string NetworkTables::path_problem(
     if (peer == peers_.end() || !by_agent.contains(peer->second.peer.agents.front())) continue;
     // The advice names the ports too, because an agent of an earlier release cannot distinguish
     // dropped large packets from a closed port.
-    const Sender& its = by_agent.at(peer->second.peer.agents.front())->sender;
+    const Sender& peer_sender = by_agent.at(peer->second.peer.agents.front())->sender;
     return "the private network does not carry large packets from " + own.hostname + " to " +
-           its.hostname + " and back; check the MTU of the path, and " + ports(own, its);
+           peer_sender.hostname + " and back; check the MTU of the path, and " +
+           ports(own, peer_sender);
   }
   return "";
 }
@@ -360,7 +363,7 @@ std::vector<std::string> NetworkTables::problems(Time now) const {
   if (!outside_range_.empty()) {
     const std::string& key = *outside_range_.begin();
     add(failures, "the service " + key + " has the address " + ip_text(entries_.at(key)->address) +
-                      ", which is outside " + terms_.range.text() +
+                      ", which is outside " + settings_.range.text() +
                       "; give the masters their earlier --private-network-range");
   }
   std::map<std::uint64_t, const Session*> by_agent;

@@ -7,7 +7,7 @@ namespace meseta::services {
 
 // Nearly all paths with a small MTU are tunnels, whose headers take less than 200 bytes. So the
 // probe sizes are close together from kFineStepsFrom on.
-std::vector<std::uint32_t> PathWidth::sizes_to_try() const {
+std::vector<std::uint32_t> PathMtu::sizes_to_try() const {
   constexpr std::uint32_t kFineStepsFrom = 1'200;
   constexpr std::uint32_t kFineStep = 20;
   constexpr std::uint32_t kCoarseStep = 200;
@@ -22,7 +22,7 @@ std::vector<std::uint32_t> PathWidth::sizes_to_try() const {
   return sizes;
 }
 
-void PathWidth::count_round(std::uint32_t largest) {
+void PathMtu::count_round(std::uint32_t largest) {
   best_ = std::max(best_, largest);
   if (largest < bytes_ && ++misses_ < kMissesMax) return;
   misses_ = 0;
@@ -31,7 +31,7 @@ void PathWidth::count_round(std::uint32_t largest) {
   if (!is_too_narrow_) bytes_ = std::exchange(best_, 0);
 }
 
-std::optional<std::uint32_t> PathWidth::bytes() const {
+std::optional<std::uint32_t> PathMtu::bytes() const {
   return is_measured_ ? std::optional(bytes_) : std::nullopt;
 }
 

@@ -1,4 +1,4 @@
-// PathWidth measures the path MTU to one other router, which is the size of the largest packet that
+// PathMtu measures the path MTU to one other router, which is the size of the largest packet that
 // the path carries.
 //
 // Some paths drop large packets without notifying the sender, so the router sends probes of
@@ -15,13 +15,13 @@
 
 namespace meseta::services {
 
-class PathWidth {
+class PathMtu {
  public:
   static constexpr std::uint32_t kBytesMin = 576;
   static constexpr int kMissesMax = 3;
 
   // `bytes_max` is the size of the largest packet that the router's own link carries.
-  explicit PathWidth(std::uint32_t bytes_max) : bytes_max_(bytes_max), bytes_(bytes_max) {}
+  explicit PathMtu(std::uint32_t bytes_max) : bytes_max_(bytes_max), bytes_(bytes_max) {}
 
   // Returns the sizes of the probes for the next round.
   [[nodiscard]] std::vector<std::uint32_t> sizes_to_try() const;

@@ -23,7 +23,7 @@ namespace meseta::services {
 
 class PeerLiveness {
  public:
-  static constexpr Duration kRound = seconds(1);
+  static constexpr Duration kProbeInterval = seconds(1);
   static constexpr int kMissesMax = 4;
 
   using Agents = std::set<std::uint64_t>;  // A set of agents, each as AgentId::word().

@@ -10,7 +10,7 @@ bool needs_mapping(const Port& port) {
   return !port.udp && port.inner != 0 && port.inner != port.host;
 }
 
-std::optional<std::size_t> port_in_doubt(const Version& version, const Instance& instance,
+std::optional<std::size_t> port_to_check(const Version& version, const Instance& instance,
                                          bool in_cluster) {
   const TaskSpec& task = version.task;
   if (task.image.empty() || instance.docker || (!task.network.empty() && task.network != "bridge"))
@@ -27,7 +27,7 @@ std::optional<std::size_t> port_in_doubt(const Version& version, const Instance&
 bool checks_port_beside_health(const Version& version, const Instance& instance, bool in_cluster) {
   const Health& health = version.task.health;
   return (health.kind == CheckKind::Command || (health.follows_image() && instance.checked)) &&
-         port_in_doubt(version, instance, in_cluster);
+         port_to_check(version, instance, in_cluster);
 }
 
 const Port& mapped_port(const Instance& instance) {
@@ -37,7 +37,7 @@ const Port& mapped_port(const Instance& instance) {
 std::optional<TaskSpec> with_port_check(const Version& version, const Instance& instance,
                                         bool in_cluster) {
   const TaskSpec& task = version.task;
-  const auto port = port_in_doubt(version, instance, in_cluster);
+  const auto port = port_to_check(version, instance, in_cluster);
   if (!port || task.health.kind != CheckKind::None) return std::nullopt;
   TaskSpec checked = task;
   // This check never kills the task. `update.timeout` alone limits how long the start may take.

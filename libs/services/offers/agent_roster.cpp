@@ -6,47 +6,47 @@
 
 namespace meseta::services {
 
-void AgentRoster::tell(std::span<const KnownAgent> agents) {
-  told_ = true;
+void AgentRoster::set_agents(std::span<const KnownAgent> agents) {
+  has_agent_list_ = true;
   agents_.clear();
   for (const KnownAgent& agent : agents) agents_[agent.id] = {agent.info, agent.offered};
 }
 
 void AgentRoster::note_offers(std::span<const Offer> offers, Time now) {
-  if (told_ || watched_since_ == kTimeMax) return;
-  for (const Offer& offer : offers) agents_[offer.agent] = {.info = offer.info, .seen = now};
+  if (has_agent_list_ || collecting_since_ == kTimeMax) return;
+  for (const Offer& offer : offers) agents_[offer.agent] = {.info = offer.info, .last_seen = now};
 }
 
 void AgentRoster::note_failed(AgentId agent) {
-  if (!told_) agents_.erase(agent);
+  if (!has_agent_list_) agents_.erase(agent);
 }
 
 void AgentRoster::reset() {
-  leaving_.clear();
-  watch(false, {});
+  inverse_offers_.clear();
+  set_collecting(false, {});
 }
 
-void AgentRoster::watch(bool watching, Time now) {
-  watched_since_ = watching ? std::min(watched_since_, now) : kTimeMax;
-  if (!watching && !told_) agents_.clear();
+void AgentRoster::set_collecting(bool watching, Time now) {
+  collecting_since_ = watching ? std::min(collecting_since_, now) : kTimeMax;
+  if (!watching && !has_agent_list_) agents_.clear();
 }
 
 Time AgentRoster::complete_at() const {
-  if (told_ || watched_since_ == kTimeMax) return {INT64_MIN};
-  return watched_since_ + OfferPool::kGathering * 2;
+  if (has_agent_list_ || collecting_since_ == kTimeMax) return {INT64_MIN};
+  return collecting_since_ + OfferPool::kGathering * 2;
 }
 
 std::vector<AgentId> AgentRoster::matching(const Service& service, Time now) {
   if (service.removed) return {};
   std::set<AgentId> all;
   for (const Instance& instance : service.instances) {
-    if (instance.is_lost() || instance.given_up()) continue;
+    if (instance.is_lost() || instance.is_abandoned()) continue;
     all.insert(instance.agent);
-    if (!told_) agents_[instance.agent].seen = now;
+    if (!has_agent_list_) agents_[instance.agent].last_seen = now;
   }
-  if (!told_) {
+  if (!has_agent_list_) {
     std::erase_if(agents_, [&](const auto& one) {
-      return now - one.second.seen >= kMemory || drains(one.first);
+      return now - one.second.last_seen >= kRetention || is_draining(one.first);
     });
   }
   const Version* const version =
@@ -62,7 +62,7 @@ std::vector<AgentId> AgentRoster::matching(const Service& service, Time now) {
       all.insert(id);
     }
   }
-  std::erase_if(all, [&](AgentId agent) { return drains(agent); });
+  std::erase_if(all, [&](AgentId agent) { return is_draining(agent); });
   return {all.begin(), all.end()};
 }
 
@@ -79,8 +79,8 @@ std::string AgentRoster::hostname(AgentId agent) const {
                                                       : "an agent";
 }
 
-std::string AgentRoster::absence(AgentId agent) const {
-  if (!told_) return "";
+std::string AgentRoster::absence_reason(AgentId agent) const {
+  if (!has_agent_list_) return "";
   const auto found = agents_.find(agent);
   if (found == agents_.end()) return "is unavailable";
   return found->second.offered ? "" : "is drained or deactivated";
@@ -88,7 +88,7 @@ std::string AgentRoster::absence(AgentId agent) const {
 
 const InverseOffer* AgentRoster::drain_of(AgentId agent) const {
   const InverseOffer* latest = nullptr;
-  for (auto [one, end] = leaving_.equal_range(agent); one != end; ++one) {
+  for (auto [one, end] = inverse_offers_.equal_range(agent); one != end; ++one) {
     if (one->second.drains) latest = &one->second;
   }
   return latest;
@@ -100,29 +100,29 @@ bool AgentRoster::has_gpus(AgentId agent) const {
          found->second.info->resources.gpus() > Quantity{};
 }
 
-void AgentRoster::note_leaving(std::span<const InverseOffer> offers) {
-  for (const InverseOffer& offer : offers) leaving_.emplace(offer.agent, offer);
+void AgentRoster::add_inverse_offers(std::span<const InverseOffer> offers) {
+  for (const InverseOffer& offer : offers) inverse_offers_.emplace(offer.agent, offer);
 }
 
-void AgentRoster::note_staying(std::span<const OfferId> offers) {
+void AgentRoster::remove_inverse_offers(std::span<const OfferId> offers) {
   const std::set<OfferId> ids(offers.begin(), offers.end());
-  std::erase_if(leaving_, [&](const auto& one) { return ids.contains(one.second.id); });
+  std::erase_if(inverse_offers_, [&](const auto& one) { return ids.contains(one.second.id); });
 }
 
 Time AgentRoster::maintenance_of(AgentId agent) const {
-  const auto found = leaving_.find(agent);
-  return found == leaving_.end() ? kTimeMax : found->second.unavailability.start;
+  const auto found = inverse_offers_.find(agent);
+  return found == inverse_offers_.end() ? kTimeMax : found->second.unavailability.start;
 }
 
-void AgentRoster::release(const State& state, Calls& calls) {
-  if (leaving_.empty()) return;
+void AgentRoster::accept_inverse_offers(const State& state, Calls& calls) {
+  if (inverse_offers_.empty()) return;
   std::set<AgentId> used;
   for (const Service& service : state.services) {
     for (const Instance& instance : service.instances) {
-      if (leaving_.contains(instance.agent)) used.insert(instance.agent);
+      if (inverse_offers_.contains(instance.agent)) used.insert(instance.agent);
     }
   }
-  std::erase_if(leaving_, [&](const auto& one) {
+  std::erase_if(inverse_offers_, [&](const auto& one) {
     if (used.contains(one.first)) return false;
     calls.accept_inverse({.offers = {one.second.id}});
     return true;

@@ -26,7 +26,7 @@ class AgentRules {
   [[nodiscard]] virtual Ref<AgentInfo> labelled(const AgentInfo& agent) const = 0;
   // Returns true if the rules forbid all instances on this agent, regardless of which other tasks
   // are running.
-  [[nodiscard]] virtual bool closed(const AgentInfo& agent) const = 0;
+  [[nodiscard]] virtual bool forbids_all(const AgentInfo& agent) const = 0;
   // Returns the rule that forbids one more instance of the service on this agent, or an empty
   // string if no rule does.
   [[nodiscard]] virtual std::string violation(const Service& service,
@@ -34,7 +34,7 @@ class AgentRules {
   // Returns constraints for a demand that select the agents on which the service violates no rule
   // and which `suits` accepts. `suits` gets each agent with its labels. Returns nothing if there is
   // no such agent.
-  [[nodiscard]] virtual std::optional<std::vector<ConstraintGroup>> groups(
+  [[nodiscard]] virtual std::optional<std::vector<ConstraintGroup>> constraint_groups(
       const Service& service, const std::function<bool(const AgentInfo&)>& suits,
       Time now) const = 0;
 

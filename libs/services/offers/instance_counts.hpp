@@ -26,8 +26,8 @@ struct InstanceCounts {
       if (is_new) numbers.emplace(name, *number);
       return *number;
     }
-    void add(std::uint32_t place, bool stays) {
-      if (stays) staying.count(place, 1);
+    void add(std::uint32_t place, bool is_kept) {
+      if (is_kept) staying.count(place, 1);
       all.count(place, 1);
     }
   };
@@ -47,10 +47,10 @@ struct InstanceCounts {
     for (const Instance& instance : service.instances) {
       if (instance.is_lost() || has_own_places) continue;
       const bool acceptable = is_acceptable(service, instance);
-      if (acceptable && !instance.departure.is_urgent()) ++serving;
-      const bool stays = acceptable && instance.departure.reason == StopReason::None;
-      places.add(places.number(instance.place), stays);
-      hosts.add(hosts.number(instance.hostname), stays);
+      if (acceptable && !instance.stop_request.is_urgent()) ++serving;
+      const bool is_kept = acceptable && instance.stop_request.reason == StopReason::None;
+      places.add(places.number(instance.place), is_kept);
+      hosts.add(hosts.number(instance.hostname), is_kept);
     }
   }
 

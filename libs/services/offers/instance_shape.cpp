@@ -19,7 +19,7 @@ DemandShape shape_of(const std::string& name, const TaskSpec& task,
   return shape;
 }
 
-std::vector<Port> same_ports(std::vector<Port> wanted, const std::vector<Port>& before) {
+std::vector<Port> reuse_host_ports(std::vector<Port> wanted, const std::vector<Port>& before) {
   for (std::size_t i = 0; i < std::min(wanted.size(), before.size()); ++i) {
     const auto has_it = [&](const Port& other) { return other.host == before[i].host; };
     if (wanted[i].host == 0 && std::none_of(wanted.begin(), wanted.end(), has_it)) {

@@ -8,45 +8,47 @@ namespace meseta::services {
 
 namespace {
 
-constexpr std::size_t kMisfitsMax = 1'000;
+constexpr std::size_t kUnfitReasonsMax = 1'000;
 constexpr std::size_t kReasonsMax = 4;
 
 }  // namespace
 
-void note_misfit(Service& service, const std::string& name, Misfit misfit) {
-  if (service.misfits.size() < kMisfitsMax || service.misfits.contains(name)) {
-    service.misfits[name] = std::move(misfit);
+void note_unfit_reason(Service& service, const std::string& name, UnfitReason reason) {
+  if (service.unfit_reasons.size() < kUnfitReasonsMax || service.unfit_reasons.contains(name)) {
+    service.unfit_reasons[name] = std::move(reason);
   }
 }
 
-bool has_misfit(const Service& service, Misfit::Kind kind) {
-  return std::ranges::any_of(service.misfits,
+bool has_unfit_reason(const Service& service, UnfitReason::Kind kind) {
+  return std::ranges::any_of(service.unfit_reasons,
                              [&](const auto& one) { return one.second.kind == kind; });
 }
 
-void sum_up_misfits(Service& service) {
+void summarize_unfit_reasons(Service& service) {
   std::map<std::string, std::pair<std::string, std::size_t>> reasons;
-  for (const auto& [name, misfit] : service.misfits) {
-    ++reasons.try_emplace(misfit.why, name, 0).first->second.second;
+  for (const auto& [name, unfit] : service.unfit_reasons) {
+    ++reasons.try_emplace(unfit.why, name, 0).first->second.second;
   }
-  const std::string each = service.misfits.size() < kMisfitsMax ? "each of " : "each of at least ";
+  const std::string each =
+      service.unfit_reasons.size() < kUnfitReasonsMax ? "each of " : "each of at least ";
   service.obstacle.clear();
-  std::size_t told = 0;
+  std::size_t reported = 0;
   for (const auto& [reason, who] : reasons) {
-    if (told > 0) service.obstacle += ", ";
-    if (++told > kReasonsMax) {
+    if (reported > 0) service.obstacle += ", ";
+    if (++reported > kReasonsMax) {
       service.obstacle += "and more";
       return;
     }
-    const bool are_places = service.misfits.at(who.first).kind == Misfit::Kind::FullPlace;
+    const bool are_places =
+        service.unfit_reasons.at(who.first).kind == UnfitReason::Kind::FullPlace;
     const char* const kind = are_places ? " places" : " agents";
     service.obstacle +=
         (who.second == 1 ? who.first : each + std::to_string(who.second) + kind) + " " + reason;
   }
 }
 
-void clear_misfits(Service& service) {
-  service.misfits.clear();
+void clear_unfit_reasons(Service& service) {
+  service.unfit_reasons.clear();
   service.obstacle.clear();
 }
 

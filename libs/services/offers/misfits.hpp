@@ -9,11 +9,11 @@
 
 namespace meseta::services {
 
-void note_misfit(Service& service, const std::string& name, Misfit misfit);
-[[nodiscard]] bool has_misfit(const Service& service, Misfit::Kind kind);
+void note_unfit_reason(Service& service, const std::string& name, UnfitReason reason);
+[[nodiscard]] bool has_unfit_reason(const Service& service, UnfitReason::Kind kind);
 // Sets Service::obstacle to a summary of the service's misfits, such as `each of 3 agents lacks
 // mem, node-4 lacks ports`.
-void sum_up_misfits(Service& service);
-void clear_misfits(Service& service);
+void summarize_unfit_reasons(Service& service);
+void clear_unfit_reasons(Service& service);
 
 }  // namespace meseta::services

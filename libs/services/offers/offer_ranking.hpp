@@ -24,7 +24,7 @@ class OfferRanking {
   struct Rank {
     std::uint32_t failures = 0;
     bool failing = false;
-    bool leaves = false;
+    bool has_maintenance = false;
     bool not_kept = false;
     std::uint32_t in_place = 0;
     bool untried = false;

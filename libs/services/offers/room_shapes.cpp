@@ -57,10 +57,10 @@ std::vector<Constraint> conditions_of(const Service& service, const TaskSpec& ta
   if (!counts.only_moves(service, 0)) return all;
   std::set<std::string> leaving;
   for (const Instance& instance : service.instances) {
-    if (instance.departure.reason == StopReason::Maintenance) leaving.insert(instance.hostname);
+    if (instance.stop_request.reason == StopReason::Maintenance) leaving.insert(instance.hostname);
   }
-  for (const auto& [host, misfit] : service.misfits) {
-    if (misfit.kind == Misfit::Kind::Maintenance) leaving.insert(host);
+  for (const auto& [host, reason] : service.unfit_reasons) {
+    if (reason.kind == UnfitReason::Kind::Maintenance) leaving.insert(host);
   }
   for (const std::string& host : leaving) all.push_back(other_than("hostname", host));
   return all;
@@ -68,35 +68,36 @@ std::vector<Constraint> conditions_of(const Service& service, const TaskSpec& ta
 
 }  // namespace
 
-void RoomShapes::tell(std::span<const KnownAgent> agents) {
-  told_ = true;
+void DemandShapes::set_agents(std::span<const KnownAgent> agents) {
+  has_agent_list_ = true;
   agents_.clear();
   for (const KnownAgent& agent : agents) {
     if (agent.offered) agents_[agent.id] = agent.info;
   }
 }
 
-void RoomShapes::note_offers(std::span<const Offer> offers) {
-  if (told_) return;
+void DemandShapes::note_offers(std::span<const Offer> offers) {
+  if (has_agent_list_) return;
   for (const Offer& offer : offers) agents_[offer.agent] = offer.info;
 }
 
-void RoomShapes::note_failed(AgentId agent) {
-  if (!told_) agents_.erase(agent);
+void DemandShapes::note_failed(AgentId agent) {
+  if (!has_agent_list_) agents_.erase(agent);
 }
 
-bool RoomShapes::meets(const std::vector<Constraint>& constraints, const AgentInfo& agent) {
+bool DemandShapes::meets(const std::vector<Constraint>& constraints, const AgentInfo& agent) {
   return std::all_of(constraints.begin(), constraints.end(),
                      [&](const Constraint& one) { return filter_.holds(one, agent); });
 }
 
-bool RoomShapes::takes(const Need& need, const TaskSpec& task, AgentId id, const AgentInfo& agent) {
+bool DemandShapes::can_take(const Need& need, const TaskSpec& task, AgentId id,
+                            const AgentInfo& agent) {
   if (AgentFitness(host_.abilities(), *need.service, task).is_unable(id)) return false;
   const bool forbidden = rules_ != nullptr && !rules_->violation(*need.service, agent).empty();
   return !forbidden && meets(task.constraints, agent);
 }
 
-bool RoomShapes::master_can_test(const Constraint& constraint) const {
+bool DemandShapes::master_can_test(const Constraint& constraint) const {
   const std::string& name = constraint.property;
   const ConstraintLimits limits;
   if (name.size() > limits.name_bytes_max || constraint.text.size() > limits.regex_bytes_max)
@@ -115,17 +116,17 @@ bool RoomShapes::master_can_test(const Constraint& constraint) const {
   return is_text;
 }
 
-std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
-                                                         std::vector<Constraint> constraints,
-                                                         const std::set<AgentId>& unable,
-                                                         Time now) {
+std::optional<DemandShapes::Groups> DemandShapes::groups_for(Need& need,
+                                                             std::vector<Constraint> constraints,
+                                                             const std::set<AgentId>& unable,
+                                                             Time now) {
   // A demand can exclude only a limited number of hostnames. With more unable agents, the demand
   // lists the allowed agents instead.
   const bool names_unable = rules_ != nullptr || unable.size() <= kHostsMax;
   for (auto id = unable.begin(); names_unable && id != unable.end(); ++id)
     constraints.push_back(other_than("hostname", agents_.at(*id)->hostname.str()));
   if (rules_ != nullptr) {
-    return rules_->groups(
+    return rules_->constraint_groups(
         *need.service, [&](const AgentInfo& one) { return meets(constraints, one); }, now);
   }
   if (names_unable && constraints.empty()) return Groups();
@@ -150,26 +151,26 @@ std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
   }
   // There are too many hosts for one demand, so rotate through them over time.
   if (groups.size() > kHostsMax) {
-    const auto turn = static_cast<std::size_t>(now.ns / OfferRequests::kLookPauseMax.ns);
+    const auto turn = static_cast<std::size_t>(now.ns / OfferRequests::kScanPauseMax.ns);
     const auto first = static_cast<std::ptrdiff_t>(turn * kHostsMax % groups.size());
     std::rotate(groups.begin(), groups.begin() + first, groups.end());
     groups.resize(kHostsMax);
   }
-  if (!told_ || groups.size() < matching.size()) {
-    need.reviews = true;
-    need.unseen = std::max(need.unseen, 1U);
+  if (!has_agent_list_ || groups.size() < matching.size()) {
+    need.rescans = true;
+    need.scan_needs = std::max(need.scan_needs, 1U);
   }
   return groups.empty() ? std::nullopt : std::optional(std::move(groups));
 }
 
-void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count, Time now) {
+void DemandShapes::add_unbound(Need& need, const TaskSpec& task, std::uint32_t count, Time now) {
   const Service& service = *need.service;
   const bool compares = !task.spread.empty() || !task.data.empty();
-  if (compares || task.container.all_gpus) need.unseen += count;
+  if (compares || task.container.all_gpus) need.scan_needs += count;
   // The number of GPUs differs between agents, which a shape cannot express. So use the offers of
   // all agents instead.
   if (task.container.all_gpus) {
-    need.reviews = true;
+    need.rescans = true;
     return;
   }
   InstanceCounts counts(service);
@@ -177,7 +178,7 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   std::set<AgentId> unable;
   const AgentFitness fitness(host_.abilities(), service, task);
   for (const auto& [id, agent] : agents_) {
-    if ((task.private_network && !host_.network_obstacle(id).empty()) || fitness.is_unable(id))
+    if ((task.private_network && !host_.network_problem(id).empty()) || fitness.is_unable(id))
       unable.insert(id);
   }
   DemandShape shape = shape_of(service.name, task, task.ports);
@@ -188,14 +189,14 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   // With `spread`, ask for one instance at a time, because each launch changes which places may
   // take another instance.
   const std::uint32_t most = task.spread.empty() ? OfferRequests::kCopiesMax : 1;
-  need.rooms.push_back({.role = task.role, .copies = {make_ref(shape), std::min(count, most)}});
+  need.demands.push_back({.role = task.role, .copies = {make_ref(shape), std::min(count, most)}});
   if (task.spread.empty()) return;
 
   // Without the list of all agents, assume that an empty place exists, because a full agent may
   // never have been offered.
-  std::uint32_t fewest = told_ ? UINT32_MAX : 0;
+  std::uint32_t fewest = has_agent_list_ ? UINT32_MAX : 0;
   for (const auto& [id, agent] : agents_) {
-    if (!told_ || unable.contains(id) || !meets(conditions, *agent)) continue;
+    if (!has_agent_list_ || unable.contains(id) || !meets(conditions, *agent)) continue;
     const std::string place = property_of(*agent, task.spread).value_or("");
     fewest = std::min(fewest, counts.places.staying.in(counts.places.number(place)));
   }
@@ -207,32 +208,32 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   groups = groups_for(need, conditions, unable, now);
   if (!groups) return;
   shape.constraints = *std::move(groups);
-  need.rooms.back().preferred = make_ref(std::move(shape));
-  need.rooms.back().preferred_for = kEmptiestPlacesFor;
+  need.demands.back().preferred = make_ref(std::move(shape));
+  need.demands.back().preferred_for = kEmptiestPlacesFor;
 }
 
-void RoomShapes::add_volume(Need& need, const TaskSpec& task, const DataVolume& volume) {
+void DemandShapes::add_volume(Need& need, const TaskSpec& task, const DataVolume& volume) {
   const auto agent = agents_.find(volume.agent);
   const bool known = agent != agents_.end();
-  if (known && !takes(need, task, agent->first, *agent->second)) return;
+  if (known && !can_take(need, task, agent->first, *agent->second)) return;
   // Look at the offers of all agents regularly, because only they show whether someone else has
   // changed the volume.
-  need.reviews = need.reviews || known || !told_;
+  need.rescans = need.rescans || known || !has_agent_list_;
   const auto with_ports = [&](const std::vector<Port>& ports) {
     DemandShape shape =
-        shape_of(need.service->name + kSeatMark + std::to_string(volume.index), task, ports);
+        shape_of(need.service->name + kSlotSeparator + std::to_string(volume.index), task, ports);
     shape.resources += disk_with_volume(owner_, task, volume);
     if (known) shape.resources += further_gpus(task, *agent->second);
     shape.constraints = {only_host(known ? agent->second->hostname.str() : volume.hostname)};
     return make_ref(std::move(shape));
   };
-  need.rooms.push_back({.role = task.role,
-                        .copies = {with_ports(task.ports), 1},
-                        .preferred = with_ports(same_ports(task.ports, volume.ports)),
-                        .preferred_for = kSamePortsFor});
+  need.demands.push_back({.role = task.role,
+                          .copies = {with_ports(task.ports), 1},
+                          .preferred = with_ports(reuse_host_ports(task.ports, volume.ports)),
+                          .preferred_for = kSamePortsFor});
 }
 
-void RoomShapes::add_slots(Need& need, std::span<const InstanceSlot> empty) {
+void DemandShapes::add_slots(Need& need, std::span<const InstanceSlot> empty) {
   const Service& service = *need.service;
   std::uint32_t unnamed = 0;
   for (const DataVolume& volume : service.volumes) {
@@ -240,36 +241,36 @@ void RoomShapes::add_slots(Need& need, std::span<const InstanceSlot> empty) {
         std::partition_point(empty.begin(), empty.end(),
                              [&](const InstanceSlot& one) { return one.index < volume.index; });
     const bool wanted = slot != empty.end() && slot->index == volume.index;
-    if (wanted && volume.phase != DataVolume::Phase::Deleting && need.rooms.size() < kHostsMax) {
+    if (wanted && volume.phase != DataVolume::Phase::Deleting && need.demands.size() < kHostsMax) {
       add_volume(need, slot->version->task, volume);
     } else if (wanted || volume.phase != DataVolume::Phase::Ready) {
-      if (!told_ || agents_.contains(volume.agent)) ++unnamed;
+      if (!has_agent_list_ || agents_.contains(volume.agent)) ++unnamed;
     }
   }
   if (!service.has_data() && !empty.empty()) {
     std::map<Text, std::size_t> hosts;
     for (const auto& [id, agent] : agents_) ++hosts[agent->hostname];
     for (const InstanceSlot& slot : empty) {
-      // add_free() makes the demand for the slots that have no agent yet.
+      // add_unbound() makes the demand for the slots that have no agent yet.
       if (!slot.agent.valid()) continue;
       const auto agent = agents_.find(slot.agent);
       const TaskSpec& task = slot.version->task;
       if (agent == agents_.end() || hosts[agent->second->hostname] > 1 ||
-          need.rooms.size() == kHostsMax) {
+          need.demands.size() == kHostsMax) {
         ++unnamed;
-      } else if (takes(need, task, agent->first, *agent->second)) {
+      } else if (can_take(need, task, agent->first, *agent->second)) {
         const std::string name =
             service.terms.everywhere ? meseta::to_string(slot.agent) : std::to_string(slot.index);
-        DemandShape shape = shape_of(service.name + kSeatMark + name, task, task.ports);
+        DemandShape shape = shape_of(service.name + kSlotSeparator + name, task, task.ports);
         shape.resources += further_gpus(task, *agent->second);
         shape.constraints = {only_host(agent->second->hostname.str())};
-        need.rooms.push_back({.role = task.role, .copies = {make_ref(std::move(shape)), 1}});
+        need.demands.push_back({.role = task.role, .copies = {make_ref(std::move(shape)), 1}});
       }
     }
   }
-  if (service.terms.everywhere && !told_) ++unnamed;
-  need.unseen += unnamed;
-  need.reviews = need.reviews || unnamed > 0;
+  if (service.terms.everywhere && !has_agent_list_) ++unnamed;
+  need.scan_needs += unnamed;
+  need.rescans = need.rescans || unnamed > 0;
 }
 
 }  // namespace meseta::services

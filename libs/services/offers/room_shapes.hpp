@@ -1,4 +1,4 @@
-// RoomShapes builds the demands with which a waiting service describes its missing instances to a
+// DemandShapes builds the demands with which a waiting service describes its missing instances to a
 // master that preempts.
 //
 // The master kills tasks on any agent that matches a demanded shape, so a shape must match only
@@ -18,7 +18,7 @@
 
 namespace meseta::services {
 
-class RoomShapes {
+class DemandShapes {
  public:
   using Need = OfferRequests::Need;
 
@@ -26,18 +26,18 @@ class RoomShapes {
   static constexpr std::size_t kHostsMax = 200;
 
   // `host` must outlive this object.
-  RoomShapes(const Host& host, std::shared_ptr<TextMatchers> matchers)
+  DemandShapes(const Host& host, std::shared_ptr<TextMatchers> matchers)
       : host_(host), owner_(host.owner()), filter_(std::move(matchers)) {}
 
-  void obey(const AgentRules& rules) { rules_ = &rules; }
+  void set_rules(const AgentRules& rules) { rules_ = &rules; }
   // Sets the list of all agents. If this function is never called, the object knows only the agents
   // that were offered.
-  void tell(std::span<const KnownAgent> agents);
+  void set_agents(std::span<const KnownAgent> agents);
   void note_offers(std::span<const Offer> offers);
   void note_failed(AgentId agent);
 
   // Adds to `need` a demand for `count` instances or new volumes that can go on any suitable agent.
-  void add_free(Need& need, const TaskSpec& task, std::uint32_t count, Time now);
+  void add_unbound(Need& need, const TaskSpec& task, std::uint32_t count, Time now);
   // Adds to `need` a demand for each empty slot that is tied to an agent. For a volume that is
   // being created or deleted, it requests the offers of all agents instead.
   void add_slots(Need& need, std::span<const InstanceSlot> empty);
@@ -46,8 +46,8 @@ class RoomShapes {
   using Groups = std::vector<ConstraintGroup>;
 
   [[nodiscard]] bool meets(const std::vector<Constraint>& constraints, const AgentInfo& agent);
-  [[nodiscard]] bool takes(const Need& need, const TaskSpec& task, AgentId id,
-                           const AgentInfo& agent);
+  [[nodiscard]] bool can_take(const Need& need, const TaskSpec& task, AgentId id,
+                              const AgentInfo& agent);
   [[nodiscard]] bool master_can_test(const Constraint& constraint) const;
   // Converts `constraints` to constraints that the master can test, and excludes the agents in
   // `unable`. Returns nothing if no agent is known to match.
@@ -60,7 +60,7 @@ class RoomShapes {
   AgentFilter filter_;
   // The agents that can be offered, which excludes drained and deactivated agents.
   std::map<AgentId, Ref<AgentInfo>> agents_;
-  bool told_ = false;
+  bool has_agent_list_ = false;
   const AgentRules* rules_ = nullptr;
 };
 

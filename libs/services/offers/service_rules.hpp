@@ -17,12 +17,12 @@ namespace meseta::services {
 // Returns the placement rules for the service `name`. In these rules, its instances have the label
 // `service` with the value `name`.
 [[nodiscard]] inline placement::Rules rules_of(const std::string& name, const TaskSpec& task) {
-  placement::Rules made{
+  placement::Rules service_rules{
       .name = name, .labels = {{"service", name}}, .constraints = task.constraints};
-  if (task.spread.empty()) return made;
-  made.spread = {spread_of(task)};
-  made.spread[0].tasks = {{"service", Constraint::Kind::Equals, false, name}};
-  return made;
+  if (task.spread.empty()) return service_rules;
+  service_rules.spread = {spread_of(task)};
+  service_rules.spread[0].tasks = {{"service", Constraint::Kind::Equals, false, name}};
+  return service_rules;
 }
 
 }  // namespace meseta::services

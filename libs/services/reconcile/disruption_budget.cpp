@@ -18,7 +18,7 @@ constexpr Duration kOfferWait = seconds(5);
 DisruptionBudget::DisruptionBudget(const Service& service, bool has_slots)
     : service_(service),
       has_slots_(has_slots),
-      reliable_(std::ranges::count_if(service.instances, &Instance::reliable)) {}
+      reliable_(std::ranges::count_if(service.instances, &Instance::is_reliable)) {}
 
 // A new replica starts before an old replica stops. So `at_once` allows slots to be down only with
 // `order: stop_first`.
@@ -41,17 +41,17 @@ DisruptionBudget DisruptionBudget::of_slots(const Service& service, std::int64_t
 // `at_least` is normally capped at the number of instances. With `instances: all` it is not,
 // because a drain lowers that number.
 bool DisruptionBudget::violates_at_least(const Instance& instance) const {
-  if (!instance.healthy || instance.departure.forced) return false;
+  if (!instance.healthy || instance.stop_request.forced) return false;
   const Terms& terms = service_.terms;
   const std::int64_t least =
       terms.everywhere && !service_.removed
           ? terms.at_least
           : std::min(terms.at_least, terms.instances - finished_count(service_));
-  return reliable_ - (instance.reliable() ? 1 : 0) < least;
+  return reliable_ - (instance.is_reliable() ? 1 : 0) < least;
 }
 
 bool DisruptionBudget::is_used_up_for(const Instance& instance) const {
-  return down_without(instance) >= down_max_ && !instance.departure.overdue;
+  return down_without(instance) >= down_max_ && !instance.stop_request.overdue;
 }
 
 void DisruptionBudget::spend(const Instance& instance) {
@@ -60,7 +60,7 @@ void DisruptionBudget::spend(const Instance& instance) {
 }
 
 void DisruptionBudget::spend_surplus(const Instance& instance) {
-  reliable_ -= instance.reliable() ? 1 : 0;
+  reliable_ -= instance.is_reliable() ? 1 : 0;
   CHECK(reliable_ >= 0);
 }
 
@@ -72,11 +72,12 @@ void DisruptionBudget::reserve(const Instance& instance) {
 }
 
 std::int64_t DisruptionBudget::down_without(const Instance& instance) const {
-  const bool is_down = !instance.reliable() && !(has_slots_ && is_passed(service_, instance.agent));
+  const bool is_down =
+      !instance.is_reliable() && !(has_slots_ && is_skipped(service_, instance.agent));
   return down_ - (is_down ? 1 : 0);
 }
 
-bool take_health_turn(Service& service, Time now) {
+bool try_health_stop(Service& service, Time now) {
   const auto is_under_way = [](const Instance& one) {
     return one.is_stopping() || (one.live() && !one.proven);
   };
@@ -92,7 +93,7 @@ bool take_health_turn(Service& service, Time now) {
   return true;
 }
 
-Time next_health_turn(const Service& service, Time now) {
+Time next_health_stop(const Service& service, Time now) {
   const Time launched = service.backoff.until() + kOfferWait;
   return std::min(service.progress.next_health_kill, now < launched ? launched : kTimeMax);
 }

@@ -56,9 +56,9 @@ class DisruptionBudget {
 // Health checks often fail together, because of something that all instances depend on. So each
 // such stop waits until the previously stopped instance has been replaced, but for at most
 // `update.timeout`.
-[[nodiscard]] bool take_health_turn(Service& service, Time now);
-// Returns the next time at which the result of take_health_turn() can change merely because time
+[[nodiscard]] bool try_health_stop(Service& service, Time now);
+// Returns the next time at which the result of try_health_stop() can change merely because time
 // has passed.
-[[nodiscard]] Time next_health_turn(const Service& service, Time now);
+[[nodiscard]] Time next_health_stop(const Service& service, Time now);
 
 }  // namespace meseta::services

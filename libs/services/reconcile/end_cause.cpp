@@ -22,8 +22,8 @@ bool has_words(std::string_view text, std::string_view words) {
 
 // Derives the cause from the message of a Meseta agent that sends no explicit cause. The wording is
 // stable, because these agents have already been released.
-std::optional<CauseKind> kind_in_released_text(const Instance& ended, const StatusUpdate& status,
-                                               std::string_view text) {
+std::optional<CauseKind> kind_in_legacy_text(const Instance& ended, const StatusUpdate& status,
+                                             std::string_view text) {
   if (has_words(status.message.view(), "cannot run Docker containers")) return CauseKind::NoDocker;
   // An agent that does not support sidecars and steps fails a group with this message. See
   // api/group_labels.hpp.
@@ -74,11 +74,11 @@ EndCause cause_of_end(const Instance& ended, const StatusUpdate& status) {
   if (status.reason == StatusReason::ContainerLimitationMemory) {
     cause.kind = CauseKind::OutOfMemory;
     read_memory_limit(ended, cause);
-  } else if (const auto told = remarks_in(status).cause; told && cause.at_launch) {
-    cause.kind = *told == LaunchFailure::Image ? CauseKind::NoImage : CauseKind::NoFiles;
-    if (*told == LaunchFailure::Login) cause.kind = CauseKind::NoLogin;
+  } else if (const auto reported = remarks_in(status).cause; reported && cause.at_launch) {
+    cause.kind = *reported == LaunchFailure::Image ? CauseKind::NoImage : CauseKind::NoFiles;
+    if (*reported == LaunchFailure::Login) cause.kind = CauseKind::NoLogin;
   } else {
-    cause.kind = kind_in_released_text(ended, status, cause.text)
+    cause.kind = kind_in_legacy_text(ended, status, cause.text)
                      .value_or(kind_in_foreign_text(status, cause.text));
   }
   if (ended.docker && cause.kind == CauseKind::Other && is_exit_by_sigkill(cause.text))

@@ -41,22 +41,23 @@ bool note_finish(Service& service, const Instance& ended, const StatusUpdate& st
   if (!service.terms.may_finish || !ended.may_finish || status.state != TaskState::Finished ||
       status.task != ended.task || service.removed)
     return false;
-  FinishedInstance made{.version = ended.version, .index = ended.index, .agent = ended.agent};
+  FinishedInstance finished{.version = ended.version, .index = ended.index, .agent = ended.agent};
   if (service.terms.everywhere) {
-    made.index = kNoSlot;
+    finished.index = kNoSlot;
   } else if (!service.has_slots()) {
-    made.index = static_cast<std::uint32_t>(first_finish_from(service, made.version, kNoSlot) -
-                                            first_finish_from(service, made.version, 0));
+    finished.index =
+        static_cast<std::uint32_t>(first_finish_from(service, finished.version, kNoSlot) -
+                                   first_finish_from(service, finished.version, 0));
   }
   std::erase_if(service.finished, [&](const FinishedInstance& one) {
-    return one.version == made.version &&
-           (service.terms.everywhere ? one.agent == made.agent : one.index == made.index);
+    return one.version == finished.version &&
+           (service.terms.everywhere ? one.agent == finished.agent : one.index == finished.index);
   });
-  service.finished.insert(first_finish_from(service, made.version, made.index), made);
+  service.finished.insert(first_finish_from(service, finished.version, finished.index), finished);
   return true;
 }
 
-void review_finished(Service& service, std::span<const AgentId> agents) {
+void prune_finished(Service& service, std::span<const AgentId> agents) {
   std::erase_if(service.finished, [&](const FinishedInstance& one) {
     const bool is_needed = one.version == service.target.number ||
                            (service.stable && one.version == service.stable->number);

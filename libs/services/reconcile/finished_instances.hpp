@@ -22,7 +22,7 @@ namespace meseta::services {
 
 // Forgets the finished instances whose slots or versions are gone. For a service with `instances:
 // all`, it also recomputes the slot of each finished instance from `agents`, which must be sorted.
-void review_finished(Service& service, std::span<const AgentId> agents);
+void prune_finished(Service& service, std::span<const AgentId> agents);
 
 // Returns the number of slots whose instance has finished with the version that is currently being
 // launched.

@@ -23,7 +23,7 @@ bool has_failed_its_checks(const Service& service, const Instance& instance) {
          instance.failed_checks >= version->task.health.failures_max;
 }
 
-void give_up_on(Service& service, Instance& instance, Time now) {
+void stop_unhealthy(Service& service, Instance& instance, Time now) {
   if (has_failed_its_checks(service, instance)) {
     // The failure is recorded when the instance has ended, because only that update says how the
     // check failed.
@@ -69,12 +69,12 @@ Time watch_health(Service& service, Time now) {
   }
   bool has_turn = true;
   for (Instance* const instance : hopeless) {
-    if (instance->proven && !(std::exchange(has_turn, false) && take_health_turn(service, now))) {
-      next = std::min(next, next_health_turn(service, now));
+    if (instance->proven && !(std::exchange(has_turn, false) && try_health_stop(service, now))) {
+      next = std::min(next, next_health_stop(service, now));
       continue;
     }
     if (instance->is_starting()) next = now;
-    give_up_on(service, *instance, now);
+    stop_unhealthy(service, *instance, now);
   }
   return next;
 }

@@ -55,7 +55,7 @@ Time watch_image_check(Service& service, const Instance& instance, Time now) {
   return now;
 }
 
-Time watch_start(Service& service, Time now) {
+Time update_has_started(Service& service, Time now) {
   const auto runs_target = [&](const Instance& one) {
     return one.is_running() && one.version == service.target.number;
   };
@@ -88,7 +88,7 @@ bool only_gains_compose_health(const TaskSpec& deployed, const TaskSpec& task) {
   if (deployed.health == task.health) return false;
   TaskSpec earlier = task;
   Health& health = earlier.health;
-  health.of_image = Health::OfImage::Unnamed;
+  health.image_check = Health::ImageCheck::Unnamed;
   if (!health.arguments.empty() && has_same_words(deployed.health.target, health.arguments)) {
     health.target = deployed.health.target;
     health.arguments.clear();

@@ -24,7 +24,7 @@ namespace meseta::services {
 
 // Updates Progress::has_started, which dependent services wait for if they list this service in
 // Terms::only_started. Returns the time at which the function must be called again.
-[[nodiscard]] Time watch_start(Service& service, Time now);
+[[nodiscard]] Time update_has_started(Service& service, Time now);
 
 // Returns a warning if an instance runs without its image's HEALTHCHECK because its agent cannot
 // run such checks.

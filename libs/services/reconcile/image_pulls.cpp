@@ -6,7 +6,7 @@ namespace meseta::services {
 
 namespace {
 
-void note_asked(Service& service, const Instance& instance) {
+void note_pull_attempt(Service& service, const Instance& instance) {
   std::uint32_t& version = service.pulled[instance.agent];
   version = std::max(version, instance.version);
 }
@@ -22,18 +22,18 @@ void choose_pull(const Service& service, const Version& version, Instance& insta
 
 void note_pulled(Service& service, const Instance& instance) {
   if (instance.pulls || service.target.image.kind == ImageChoice::Kind::Tag)
-    note_asked(service, instance);
+    note_pull_attempt(service, instance);
   if (instance.version == service.target.number) service.target.image.tentative = false;
 }
 
-bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cause) {
+bool try_pull_fallback(Service& service, const Instance& ended, const EndCause& cause) {
   const std::string& why = cause.text;
   const bool lacks_image =
       cause.kind == EndCause::Kind::NoImage || cause.kind == EndCause::Kind::NoLogin;
   const std::string old_image =
       ended.hostname + " uses its cached image, if any, which may be old: ";
   if (ended.pulls) {
-    note_asked(service, ended);
+    note_pull_attempt(service, ended);
     if (lacks_image) service.pull_warning = old_image + why;
     return true;
   }

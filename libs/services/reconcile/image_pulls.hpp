@@ -22,6 +22,7 @@ void choose_pull(const Service& service, const Version& version, Instance& insta
 void note_pulled(Service& service, const Instance& instance);
 // Handles an instance whose container could not be created. Returns true if the next launch will
 // get the image in another way, in which case this launch does not count as a failure.
-[[nodiscard]] bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cause);
+[[nodiscard]] bool try_pull_fallback(Service& service, const Instance& ended,
+                                     const EndCause& cause);
 
 }  // namespace meseta::services

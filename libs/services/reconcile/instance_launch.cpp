@@ -11,27 +11,28 @@ namespace meseta::services {
 
 namespace {
 
-constexpr Duration kFirstCheck = milliseconds(500);
+constexpr Duration kFirstCheckDelay = milliseconds(500);
 
 Ref<Supervision> supervision_of(const TaskSpec& task, const Instance& instance) {
-  Supervision terms{.completion_max = task.run_time_max};
+  Supervision supervision{.completion_max = task.run_time_max};
   if (const Health& health = task.health; health.kind != CheckKind::None) {
-    terms.health = {.kind = health.kind,
-                    .delay = std::min(kFirstCheck, health.interval),
-                    .interval = health.interval,
-                    .timeout = health.timeout};
-    terms.health_grace = health.grace;
+    supervision.health = {.kind = health.kind,
+                          .delay = std::min(kFirstCheckDelay, health.interval),
+                          .interval = health.interval,
+                          .timeout = health.timeout};
+    supervision.health_grace = health.grace;
     // The launcher applies the interval and the timeout of the image's HEALTHCHECK itself.
     if (health.follows_image()) {
-      terms.health = {.kind = health.kind, .delay = {}, .interval = kFirstCheck, .timeout = {}};
-      terms.health_grace = {};
+      supervision.health = {
+          .kind = health.kind, .delay = {}, .interval = kFirstCheckDelay, .timeout = {}};
+      supervision.health_grace = {};
     }
     // The agent must never kill the task for failed checks. The scheduler counts the failures, and
     // kills one instance at a time.
-    terms.failures_max = INT32_MAX;
+    supervision.failures_max = INT32_MAX;
   }
-  if (instance.port_closed) terms.status = kPortCheck;
-  return terms == Supervision() ? nullptr : make_ref(terms);
+  if (instance.port_closed) supervision.status = kPortCheck;
+  return supervision == Supervision() ? nullptr : make_ref(supervision);
 }
 
 Resources parsed(const std::string& text) { return parse_resources(text).value_or(Resources()); }

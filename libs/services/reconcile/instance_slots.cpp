@@ -21,7 +21,7 @@ std::size_t slot_of(const Service& service, std::span<const AgentId> agents, con
 }
 
 bool suits(const Service& service, const InstanceSlot& slot, const Instance& instance) {
-  if (instance.departure.is_urgent()) return false;
+  if (instance.stop_request.is_urgent()) return false;
   if (service.canaries() > 0 && slot.version != nullptr)
     return instance.version == slot.version->number;
   return is_acceptable(service, instance);
@@ -32,11 +32,11 @@ bool suits(const Service& service, const InstanceSlot& slot, const Instance& ins
 // instance stays only while `rival` is not confirmed.
 Assignment assign_surplus(const Service& service, Instance& instance, const Instance* rival,
                           const std::set<AgentId>& in_use) {
-  const bool leaves = service.terms.everywhere && instance.departure.reason == StopReason::Drain;
-  const bool stays = (leaves && in_use.contains(instance.agent) && !service.removed) ||
-                     (rival != nullptr && !rival->confirmed);
+  const bool leaves = service.terms.everywhere && instance.stop_request.reason == StopReason::Drain;
+  const bool is_kept = (leaves && in_use.contains(instance.agent) && !service.removed) ||
+                       (rival != nullptr && !rival->confirmed);
   return {.instance = &instance,
-          .intent = stays    ? Intent::Keep
+          .intent = is_kept  ? Intent::Keep
                     : leaves ? Intent::Leave
                              : Intent::Remove,
           .shows_block = leaves};
@@ -44,7 +44,7 @@ Assignment assign_surplus(const Service& service, Instance& instance, const Inst
 
 Assignment assign_in_slot(const Service& service, const InstanceSlot& slot, Instance& instance,
                           const std::set<AgentId>& in_use) {
-  const Departure& departure = instance.departure;
+  const StopRequest& departure = instance.stop_request;
   const bool has_users = departure.reason == StopReason::Drain && !departure.overdue &&
                          in_use.contains(instance.agent);
   if (has_users || suits(service, slot, instance)) return {.instance = &instance};
@@ -91,7 +91,7 @@ Assignments assign_slots(Service& service, std::span<const AgentId> agents,
   for (Instance& instance : service.instances) {
     if (instance.live()) live.push_back(&instance);
   }
-  std::stable_partition(live.begin(), live.end(), [](auto* one) { return one->reliable(); });
+  std::stable_partition(live.begin(), live.end(), [](auto* one) { return one->is_reliable(); });
   std::vector<Assignment> list;
   list.reserve(live.size());
   std::vector<Instance*> in_slot(slots.size());
@@ -110,7 +110,7 @@ Assignments assign_slots(Service& service, std::span<const AgentId> agents,
   for (std::size_t slot = slots.size(); slot-- > 0;) {
     Instance* const one = in_slot[slot];
     if (has_finished(service, slot)) continue;
-    if ((one == nullptr || !one->reliable()) && !is_passed(service, slots[slot].agent)) ++down;
+    if ((one == nullptr || !one->is_reliable()) && !is_skipped(service, slots[slot].agent)) ++down;
     if (one != nullptr) list.push_back(assign_in_slot(service, slots[slot], *one, in_use));
   }
   return {std::move(list), DisruptionBudget::of_slots(service, down)};
@@ -121,7 +121,7 @@ bool fails_launches(const Service& service, AgentId agent) {
   return suspect != nullptr && suspect->blame != Suspect::Blame::Version;
 }
 
-Time review_vacancies(Service& service, std::span<const AgentId> agents, Time now) {
+Time update_vacancies(Service& service, std::span<const AgentId> agents, Time now) {
   constexpr Duration kRoomWait = seconds(5);
   constexpr Duration kRoomWaitInUpdate = seconds(30);
   std::vector<const Instance*> on(agents.size());
@@ -143,24 +143,24 @@ Time review_vacancies(Service& service, std::span<const AgentId> agents, Time no
     const Time due =
         waits ? vacancy.since + (vacancy.updated ? kRoomWaitInUpdate : kRoomWait) : kTimeMax;
     if (now < due) next = std::min(next, due);
-    vacancy.passed = (fails || now >= due) && (!vacancy.updated || spare > 0);
-    if (vacancy.passed && vacancy.updated) --spare;
+    vacancy.skipped = (fails || now >= due) && (!vacancy.updated || spare > 0);
+    if (vacancy.skipped && vacancy.updated) --spare;
   }
   return next;
 }
 
-bool is_passed(const Service& service, AgentId agent) {
+bool is_skipped(const Service& service, AgentId agent) {
   const auto found = service.progress.vacancies.find(agent);
-  return found != service.progress.vacancies.end() && found->second.passed;
+  return found != service.progress.vacancies.end() && found->second.skipped;
 }
 
-bool is_complete_but_for_passed(const Service& service, std::span<const AgentId> agents) {
+bool is_complete_except_skipped(const Service& service, std::span<const AgentId> agents) {
   std::int64_t left = std::count_if(agents.begin(), agents.end(),
-                                    [&](AgentId agent) { return !is_passed(service, agent); });
+                                    [&](AgentId agent) { return !is_skipped(service, agent); });
   if (left == 0 || left == std::ssize(agents)) return false;
   for (const Instance& one : service.instances) {
-    if (one.is_lost() || is_passed(service, one.agent)) continue;
-    if (!is_acceptable(service, one) || !one.reliable() || one.draining) return false;
+    if (one.is_lost() || is_skipped(service, one.agent)) continue;
+    if (!is_acceptable(service, one) || !one.is_reliable() || one.draining) return false;
     --left;
   }
   return left == finished_count(service);

@@ -43,12 +43,12 @@ struct InstanceSlot {
 
 // For a service with `instances: all`, decides which agents an update skips because they lack free
 // capacity or their launches fail. Returns the time at which the next agent may be skipped.
-[[nodiscard]] Time review_vacancies(Service& service, std::span<const AgentId> agents, Time now);
-// Returns true if review_vacancies() has decided that an update skips this agent.
-[[nodiscard]] bool is_passed(const Service& service, AgentId agent);
+[[nodiscard]] Time update_vacancies(Service& service, std::span<const AgentId> agents, Time now);
+// Returns true if update_vacancies() has decided that an update skips this agent.
+[[nodiscard]] bool is_skipped(const Service& service, AgentId agent);
 // Returns true if an update has skipped some agents but not all, and is complete on all other
 // agents.
-[[nodiscard]] bool is_complete_but_for_passed(const Service& service,
+[[nodiscard]] bool is_complete_except_skipped(const Service& service,
                                               std::span<const AgentId> agents);
 // Returns true if the service's launches fail on this agent, and the version is not known to be the
 // cause.

@@ -16,7 +16,7 @@ std::vector<std::string> needs_of(const Service& service) {
   return names;
 }
 
-bool is_on_an_agent(const Instance& one) { return !one.is_away(); }
+bool is_on_an_agent(const Instance& one) { return !one.is_unreachable(); }
 
 }  // namespace
 
@@ -27,17 +27,17 @@ std::vector<OfferPool::Prerequisite> prerequisites_of(const State& state, const 
     if (other == nullptr || !other->terms.everywhere || other->removed || other->adopted ||
         !other->failure.empty())
       continue;
-    OfferPool::Prerequisite& made = all.emplace_back();
-    made.service = name;
-    made.constraints = other->target.task.constraints;
+    OfferPool::Prerequisite& prerequisite = all.emplace_back();
+    prerequisite.service = name;
+    prerequisite.constraints = other->target.task.constraints;
     for (const Instance& one : other->instances) {
       const bool need_only_run = is_checked_by_image(*other, one) &&
                                  std::ranges::binary_search(service.terms.only_started, name);
-      if (one.listed() || (need_only_run && one.is_running())) made.ready.insert(one.agent);
+      if (one.listed() || (need_only_run && one.is_running())) prerequisite.ready.insert(one.agent);
     }
-    for (const FinishedInstance& one : other->finished) made.ready.insert(one.agent);
+    for (const FinishedInstance& one : other->finished) prerequisite.ready.insert(one.agent);
     for (const auto& [agent, vacancy] : other->progress.vacancies) {
-      if (vacancy.passed) made.ready.insert(agent);
+      if (vacancy.skipped) prerequisite.ready.insert(agent);
     }
   }
   const Version* const version = launched_version(service);
@@ -51,14 +51,16 @@ std::vector<OfferPool::Prerequisite> prerequisites_of(const State& state, const 
 }
 
 std::set<AgentId> agents_with_users(const State& state, const Service& service) {
-  const auto leaves = [](const Instance& one) { return one.departure.reason == StopReason::Drain; };
+  const auto leaves = [](const Instance& one) {
+    return one.stop_request.reason == StopReason::Drain;
+  };
   if (std::none_of(service.instances.begin(), service.instances.end(), leaves)) return {};
   std::set<AgentId> agents;
   for (const Service& other : state.services) {
     const std::vector<std::string> needs = needs_of(other);
     const bool needs_it = std::find(needs.begin(), needs.end(), service.name) != needs.end();
     const bool can_move =
-        !other.has_slots() && !other.terms.job && other.target.task.container.data_of.empty();
+        !other.has_slots() && !other.terms.job && other.target.task.container.data_owner.empty();
     if (service.terms.everywhere ? other.terms.everywhere && !needs_it : !needs_it || !can_move)
       continue;
     for (const Instance& one : other.instances) {

@@ -34,7 +34,7 @@ std::vector<std::string> new_images(const Version* present, const Version& next)
 
 bool awaits_images(Service& service, const Instance& instance, const Version& next, Time now) {
   if (!instance.healthy || instance.draining || instance.version == next.number ||
-      instance.departure.reason == StopReason::Drain)
+      instance.stop_request.reason == StopReason::Drain)
     return false;
   auto& all = service.progress.prefetches;
   const auto found = all.find(instance.agent);

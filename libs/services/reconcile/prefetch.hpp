@@ -4,7 +4,7 @@
 //     old runs --> `web.8.pull` runs `true` in the new image --> old stops --> new starts
 //
 // So the service is not down during the pull, and does not go down at all if the new image does not
-// exist. If the agent has no free capacity for the task within kPrefetchRoomWait, the prefetch is
+// exist. If the agent has no free capacity for the task within kPrefetchOfferWait, the prefetch is
 // skipped.
 #pragma once
 
@@ -13,7 +13,7 @@
 
 namespace meseta::services {
 
-inline constexpr Duration kPrefetchRoomWait = seconds(10);
+inline constexpr Duration kPrefetchOfferWait = seconds(10);
 
 // Returns true if the instance must keep running until its agent has pulled the images of the
 // version `next`. It starts that prefetch if necessary.

@@ -21,7 +21,7 @@ namespace {
 // Stops an instance, and returns when the function must be called again. A healthy instance is
 // first taken out of the listings, and then runs for `update.drain`. That time starts in a later
 // step, once the listings without the instance are in use.
-Time dismiss(Instance& instance, const Terms& terms, Publication publication, Time now) {
+Time drain_and_stop(Instance& instance, const Terms& terms, Publication publication, Time now) {
   CHECK(instance.live());
   if (!instance.healthy) {
     instance.stop();
@@ -41,8 +41,8 @@ Time retain(Instance& instance) {
   return kTimeMax;
 }
 
-Time carry_out(Service& service, const Assignment& assignment, DisruptionBudget& budget,
-               const Surroundings& around) {
+Time apply_assignment(Service& service, const Assignment& assignment, DisruptionBudget& budget,
+                      const ReconcileInputs& around) {
   Instance& instance = *assignment.instance;
   const Intent intent = assignment.intent;
   const Time now = around.now;
@@ -55,13 +55,13 @@ Time carry_out(Service& service, const Assignment& assignment, DisruptionBudget&
   if (intent == Intent::Keep || is_blocked) return retain(instance);
   if (intent == Intent::Leave || intent == Intent::Remove) {
     budget.spend_surplus(instance);
-    return dismiss(instance, service.terms, around.publication, now);
+    return drain_and_stop(instance, service.terms, around.publication, now);
   }
   if (budget.is_used_up_for(instance)) {
     PROBE("updates: an instance waits for the budget");
     if (instance.healthy) return retain(instance);
-    if (instance.proven && intent == Intent::Replace && !take_health_turn(service, now))
-      return next_health_turn(service, now);
+    if (instance.proven && intent == Intent::Replace && !try_health_stop(service, now))
+      return next_health_stop(service, now);
   }
   if (assignment.successor != nullptr &&
       awaits_images(service, instance, *assignment.successor, now)) {
@@ -71,13 +71,13 @@ Time carry_out(Service& service, const Assignment& assignment, DisruptionBudget&
   PROBE("updates: an instance is replaced");
   budget.spend(instance);
   if (service.terms.everywhere) service.progress.vacancies[instance.agent].updated = true;
-  return dismiss(instance, service.terms, around.publication, now);
+  return drain_and_stop(instance, service.terms, around.publication, now);
 }
 
-Time carry_out_all(Service& service, Assignments all, const Surroundings& around) {
+Time apply_assignments(Service& service, Assignments all, const ReconcileInputs& around) {
   Time next = kTimeMax;
   for (const Assignment& one : all.list)
-    next = std::min(next, carry_out(service, one, all.budget, around));
+    next = std::min(next, apply_assignment(service, one, all.budget, around));
   return next;
 }
 
@@ -143,25 +143,25 @@ bool count_agents(Service& service, std::span<const AgentId> agents) {
 
 }  // namespace
 
-Time reconcile(Service& service, const Surroundings& around) {
+Time reconcile(Service& service, const ReconcileInputs& around) {
   // A job has no update, and its stage follows from the results of its runs.
-  if (service.terms.job) return carry_out_all(service, assign_runs(service), around);
+  if (service.terms.job) return apply_assignments(service, assign_runs(service), around);
   const Time now = around.now;
   // Read this once, because a failed health check below can roll the target version back.
   const bool has_slots = service.has_slots();
   const bool gets_agents = count_agents(service, around.agents);
   forget_lost(service);
-  review_finished(service, around.agents);
+  prune_finished(service, around.agents);
   Time next = watch_health(service, now);
-  next = std::min(next, watch_start(service, now));
-  if (has_slots) next = std::min(next, review_vacancies(service, around.agents, now));
+  next = std::min(next, update_has_started(service, now));
+  if (has_slots) next = std::min(next, update_vacancies(service, around.agents, now));
   Assignments all = has_slots ? assign_slots(service, around.agents, around.in_use)
                               : assign_replicas(service, around.may_move);
-  next = std::min(next, carry_out_all(service, std::move(all), around));
+  next = std::min(next, apply_assignments(service, std::move(all), around));
   finish_if_complete(service);
   if (!has_slots) return std::min(next, choose_version(service, now));
   if (service.stage == Service::Stage::Rolling &&
-      is_complete_but_for_passed(service, around.agents))
+      is_complete_except_skipped(service, around.agents))
     finish_update(service);
   // With a canary, the stable version's constraints choose the agents, so request another step to
   // compute the agents again.
@@ -171,7 +171,7 @@ Time reconcile(Service& service, const Surroundings& around) {
 Time stop_all(Service& service, Publication publication, Time now) {
   Time next = kTimeMax;
   for (Instance& one : service.instances) {
-    if (one.live()) next = std::min(next, dismiss(one, service.terms, publication, now));
+    if (one.live()) next = std::min(next, drain_and_stop(one, service.terms, publication, now));
   }
   return next;
 }

@@ -20,7 +20,7 @@
 namespace meseta::services {
 
 // The inputs of one reconcile() call that are not part of the Service itself.
-struct Surroundings {
+struct ReconcileInputs {
   Time now;
   Publication publication = Publication::Current;
   // For a service with `instances: all`: the agents that should run an instance, sorted.
@@ -33,7 +33,7 @@ struct Surroundings {
 
 // Moves the service to its next stage, and stops the instances that are not needed. Returns the
 // time at which the function must be called again, unless something changes earlier.
-[[nodiscard]] Time reconcile(Service& service, const Surroundings& around);
+[[nodiscard]] Time reconcile(Service& service, const ReconcileInputs& around);
 // Stops all instances of the service, regardless of the disruption budget. Returns the time at
 // which the function must be called again.
 [[nodiscard]] Time stop_all(Service& service, Publication publication, Time now);

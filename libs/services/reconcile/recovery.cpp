@@ -18,10 +18,10 @@ namespace meseta::services {
 
 namespace {
 
-constexpr const char* kNotMadeUp = "it may have run after the backup, and is not repeated";
+constexpr const char* kNotRepeatedText = "it may have run after the backup, and is not repeated";
 
 // Returns the first task and the number of other tasks, such as `web.3 and 2 more`.
-std::string first_of(const std::vector<Text>& tasks) {
+std::string summarize_tasks(const std::vector<Text>& tasks) {
   return tasks.front().str() +
          (tasks.size() == 1 ? "" : " and " + std::to_string(tasks.size() - 1) + " more");
 }
@@ -77,7 +77,7 @@ bool adopt_volume(Service& service, const std::string& mark, Instance& instance)
              .address = instance.address,
              .place = instance.place,
              .ports = instance.ports,
-             .proven = true};
+             .confirmed = true};
   return true;
 }
 
@@ -116,7 +116,7 @@ void adopt(State& state, Service& service, const ChangeFacts::RunningTask& runni
       instance.ports[i].inner = (*ports)[i].inner;
     // The contents of the instance's templates are unknown, so they are filled again. adopt_peers()
     // handles instances with `uses`.
-    instance.filled = version->task.uses.empty() ? 1 : 0;
+    instance.templates_digest = version->task.uses.empty() ? 1 : 0;
   } else if (version != nullptr) {
     return;
   }
@@ -161,7 +161,7 @@ void adopt_peers(State& state, const ChangeFacts::RunningTask& running) {
     if (!peer) return;
     instance->peers.push_back(*peer);
   }
-  instance->filled = 1;
+  instance->templates_digest = 1;
 }
 
 // Returns true if the instance may be running. This includes an instance whose agent is
@@ -176,10 +176,10 @@ void bind_running(Service& service) {
   for (const Instance& one : service.instances) hosts.insert(one.hostname);
   std::erase_if(service.bindings,
                 [&](const Binding& one) { return !hosts.contains(one.hostname); });
-  review_bindings(service);
+  reconcile_bindings(service);
 }
 
-std::string follow_running(Service& service) {
+std::string adopt_running_state(Service& service) {
   if (service.has_bindings() && std::ranges::any_of(service.instances, may_run))
     bind_running(service);
   const bool is_numbered = service.has_data() || service.has_bindings();
@@ -224,7 +224,7 @@ std::string resume_job(const State& state, Service& job, Time wall) {
   miss_runs(job, wall, "it was due between the backup and the restore");
   if (!may_have_run(state, job))
     return was_due ? "skips the runs that were due since the backup" : "continues";
-  abandon_run(job, kNotMadeUp, wall);
+  abandon_run(job, kNotRepeatedText, wall);
   return "does not repeat the run from the backup; use `meseta restart " + job.name +
          "` to repeat it";
 }
@@ -241,10 +241,10 @@ std::string difference_of(const State& state, const Service& service, Time wall)
   }
   std::string text;
   const auto add = [&](const std::string& part) { text += (text.empty() ? "" : "; ") + part; };
-  if (!ended.empty()) add("stored, but ended: " + first_of(ended));
-  if (!silent.empty()) add("stored, but not confirmed: " + first_of(silent));
+  if (!ended.empty()) add("stored, but ended: " + summarize_tasks(ended));
+  if (!silent.empty()) add("stored, but not confirmed: " + summarize_tasks(silent));
   if (const auto unknown = unknown_instances_of(state, service); !unknown.empty())
-    add("running, but not stored: " + first_of(unknown));
+    add("running, but not stored: " + summarize_tasks(unknown));
   if (service.terms.job && next_run(service) <= wall) add("a scheduled run time has passed");
   if (!text.empty()) return text;
   const bool rests = service.terms.job ? !may_have_run(state, service) : is_settled(state, service);
@@ -272,7 +272,7 @@ std::string resume(State& state, Change::Kind kind, const ChangeFacts& facts) {
     if (service.terms.job) {
       line = resume_job(state, service, facts.at);
     } else if (kind == Change::Kind::ResumeRunning) {
-      line = follow_running(service);
+      line = adopt_running_state(service);
     }
     lines += service.name + ": " + line + "\n";
   }

@@ -15,13 +15,14 @@ namespace meseta::services {
 namespace {
 
 // Returns the instances sorted so that the instance which should be kept longest comes first.
-std::vector<Instance*> by_worth(const Service& service, const std::vector<Instance*>& live) {
+std::vector<Instance*> sorted_for_keeping(const Service& service,
+                                          const std::vector<Instance*>& live) {
   // A sort key has four parts: a score of the instance's flaws, its position among the instances in
   // its place, its position among the instances on its host, and its index in `live`.
   std::vector<std::array<std::uint32_t, 4>> keys;
   keys.reserve(live.size());
   for (const Instance* const one : live) {
-    auto flaws = static_cast<std::uint32_t>(one->departure.reason) +
+    auto flaws = static_cast<std::uint32_t>(one->stop_request.reason) +
                  (is_acceptable(service, *one) ? 0U : 256U);
     for (const bool flaw : {!one->healthy, !one->proven, one->draining})
       flaws = 2 * flaws + (flaw ? 1 : 0);
@@ -50,7 +51,7 @@ std::vector<Instance*> by_worth(const Service& service, const std::vector<Instan
 
 // Returns true if the instance must stop without waiting for a replacement. In a drain, it waits as
 // long as a replacement can still be expected to start.
-bool must_go(const Service& service, const Departure& departure) {
+bool must_stop_now(const Service& service, const StopRequest& departure) {
   if (departure.reason != StopReason::Drain) return departure.is_urgent();
   return !service.obstacle.empty() || service.stops_first() || departure.overdue;
 }
@@ -64,7 +65,7 @@ std::vector<bool> wanted_among(const Service& service, const std::vector<Instanc
   std::vector<bool> wanted;
   std::uint32_t spare = may_move ? service.terms.update.at_once : 0;
   for (const Instance* const one : live) {
-    wanted.push_back(is_acceptable(service, *one) && !must_go(service, one->departure) &&
+    wanted.push_back(is_acceptable(service, *one) && !must_stop_now(service, one->stop_request) &&
                      left[is_canary(service, *one) ? 1 : 0]-- > 0);
     // A new leader reports a drain only after the agent has reregistered. So while an instance is
     // unconfirmed, an extra instance that may be its replacement is kept too.
@@ -86,7 +87,7 @@ Assignments assign_replicas(Service& service, bool may_move) {
   // If all instances stay, their order does not matter.
   std::vector<bool> wanted = wanted_among(service, live, false);
   if (std::find(wanted.begin(), wanted.end(), false) != wanted.end()) {
-    live = by_worth(service, live);
+    live = sorted_for_keeping(service, live);
     wanted = wanted_among(service, live, may_move);
   }
   const bool leaves_gap = service.stops_first() && service.terms.instances > 0;
@@ -95,7 +96,7 @@ Assignments assign_replicas(Service& service, bool may_move) {
   for (std::size_t rank = live.size(); rank-- > 0;) {
     Assignment& one = all.list.emplace_back();
     one.instance = live[rank];
-    one.shows_block = one.instance->departure.reason == StopReason::Drain;
+    one.shows_block = one.instance->stop_request.reason == StopReason::Drain;
     if (wanted[rank]) continue;
     one.intent = is_acceptable(service, *one.instance) ? Intent::Retire : Intent::Replace;
     if (one.intent == Intent::Replace && leaves_gap) one.successor = launched_version(service);
@@ -104,13 +105,13 @@ Assignments assign_replicas(Service& service, bool may_move) {
 }
 
 std::int64_t missing_of(const Service& service, bool canary) {
-  const auto stays = [&](const Instance& one) {
-    return is_acceptable(service, one) && one.departure.reason == StopReason::None &&
+  const auto is_kept = [&](const Instance& one) {
+    return is_acceptable(service, one) && one.stop_request.reason == StopReason::None &&
            is_canary(service, one) == canary;
   };
   return std::int64_t{canary ? service.canaries()
                              : service.terms.instances - finished_count(service)} -
-         std::count_if(service.instances.begin(), service.instances.end(), stays);
+         std::count_if(service.instances.begin(), service.instances.end(), is_kept);
 }
 
 // If both versions lack instances, they alternate every kTurn, so that a version that fits on no
@@ -121,7 +122,7 @@ Time choose_version(Service& service, Time now) {
   const bool lacks_both = lacks_stable && missing_of(service, true) > 0;
   const std::int64_t turn = now.ns / kTurn.ns;
   const bool repairs = lacks_both ? turn % 2 == 0 : lacks_stable;
-  if (std::exchange(service.repairs, repairs) != repairs) service.asked = false;
+  if (std::exchange(service.repairs_stable, repairs) != repairs) service.asked = false;
   return lacks_both ? Time{(turn + 1) * kTurn.ns} : kTimeMax;
 }
 

@@ -6,9 +6,9 @@ Assignments assign_runs(Service& job) {
   Assignments all{.list = {}, .budget = DisruptionBudget::of_replicas(job)};
   for (Instance& run : job.instances) {
     if (run.is_stopping()) continue;
-    const Intent intent = job.removed             ? Intent::Cancel
-                          : run.departure.overdue ? Intent::Interrupt
-                                                  : Intent::Keep;
+    const Intent intent = job.removed                ? Intent::Cancel
+                          : run.stop_request.overdue ? Intent::Interrupt
+                                                     : Intent::Keep;
     all.list.push_back({.instance = &run, .intent = intent});
   }
   return all;

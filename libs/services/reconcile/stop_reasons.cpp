@@ -9,13 +9,14 @@ namespace {
 // Returns the wall-clock time at which the instance should leave its agent for maintenance, or
 // kTimeMax. An instance with `order: stop_first` never leaves, because it would be down needlessly
 // if no other agent has free capacity.
-Time maintenance_move(const Service& service, const Instance& instance, const AgentRoster& agents) {
+Time maintenance_move_time(const Service& service, const Instance& instance,
+                           const AgentRoster& agents) {
   const Time start = service.stops_first() ? kTimeMax : agents.maintenance_of(instance.agent);
   return start == kTimeMax ? kTimeMax : start - AgentRoster::kMaintenanceLead;
 }
 
 Time drain_deadline(const InverseOffer& drain, const StopFacts& facts) {
-  return facts.ends_drains && !drain.forced() ? drain.unavailability.start : kTimeMax;
+  return facts.enforces_drains && !drain.forced() ? drain.unavailability.start : kTimeMax;
 }
 
 // Returns true if the instance must stop because its volume is being copied. A job's instance is
@@ -28,7 +29,8 @@ bool is_stopped_for_copy(const Service& service, const Instance& instance) {
 }
 
 // Returns the first reason that applies to the instance.
-Departure departure_of(const Service& service, const Instance& instance, const StopFacts& facts) {
+StopRequest stop_request_of(const Service& service, const Instance& instance,
+                            const StopFacts& facts) {
   if (const InverseOffer* const drain = facts.agents.drain_of(instance.agent)) {
     // If the service has `at_least` and its instance cannot be replaced elsewhere, a forced drain
     // is overdue at once. An operator forces a drain only after `at_least` has blocked it.
@@ -40,20 +42,20 @@ Departure departure_of(const Service& service, const Instance& instance, const S
   }
   if (is_stopped_for_copy(service, instance)) return {.reason = StopReason::Transfer};
   if (facts.stale.contains(instance.task)) return {.reason = StopReason::Stale};
-  if (maintenance_move(service, instance, facts.agents) <= facts.wall)
+  if (maintenance_move_time(service, instance, facts.agents) <= facts.wall)
     return {.reason = StopReason::Maintenance};
   return {};
 }
 
 }  // namespace
 
-Time mark_departures(Service& service, const StopFacts& facts) {
+Time update_stop_requests(Service& service, const StopFacts& facts) {
   Time next = kTimeMax;
   for (Instance& instance : service.instances) {
-    instance.departure = departure_of(service, instance, facts);
+    instance.stop_request = stop_request_of(service, instance, facts);
     const InverseOffer* const drain = facts.agents.drain_of(instance.agent);
     const Time change = drain != nullptr ? drain_deadline(*drain, facts)
-                                         : maintenance_move(service, instance, facts.agents);
+                                         : maintenance_move_time(service, instance, facts.agents);
     if (change > facts.wall) next = std::min(next, change);
   }
   return next;

@@ -1,6 +1,6 @@
 // The stop reasons say why an instance must stop although it runs the right version.
 //
-// To add a reason, add it to StopReason in instance.hpp, and return it from departure_of() in
+// To add a reason, add it to StopReason in instance.hpp, and return it from stop_request_of() in
 // stop_reasons.cpp. The reconciler then replaces such an instance within the disruption budget.
 #pragma once
 
@@ -16,14 +16,14 @@ struct StopFacts {
   Time wall;
   // True if the scheduler, and not the master, must kill the instances when the deadline of a drain
   // passes.
-  bool ends_drains = false;
+  bool enforces_drains = false;
   // The instances that have outdated addresses of other services, and can get the current addresses
   // only by a restart.
   std::set<Text> stale = {};
 };
 
-// Sets Instance::departure for each instance of the service. Returns the next wall-clock time at
+// Sets Instance::stop_request for each instance of the service. Returns the next wall-clock time at
 // which one of these values will change.
-[[nodiscard]] Time mark_departures(Service& service, const StopFacts& facts);
+[[nodiscard]] Time update_stop_requests(Service& service, const StopFacts& facts);
 
 }  // namespace meseta::services

@@ -74,12 +74,12 @@ bool add_suspect(Service& service, const Instance& failed, Blame blame, std::str
   return was_known;
 }
 
-void slow_down_agent(Service& service, const Instance& failed, Time now) {
+void back_off_agent(Service& service, const Instance& failed, Time now) {
   if (service.terms.everywhere) service.progress.backoffs[failed.agent].fail(service.terms, now);
 }
 
 void count_failure(Service& service, const Instance& failed, std::string why, Time now) {
-  slow_down_agent(service, failed, now);
+  back_off_agent(service, failed, now);
   if (service.terms.job) {
     note_run_end(service, failed, TaskState::Failed, std::move(why), now);
   } else {
@@ -230,7 +230,7 @@ void abandon_unused_volume(Service& service, const Instance& failed, bool has_ch
   if (!has_choice) return;
   PROBE("services: an unused volume is given up");
   volume->phase = DataVolume::Phase::Deleting;
-  volume->asked = kTimeMax;
+  volume->requested_at = kTimeMax;
   volume->abandoned = true;
 }
 
@@ -265,12 +265,12 @@ Time retry_time(const Service& service, AgentId agent) {
 // The agent becomes a suspect only if the instance had not been proven healthy. An agent on which
 // the instance was healthy for a long time is no worse than any other.
 void note_failed_program(Service& service, const Instance& instance, Time now) {
-  slow_down_agent(service, instance, now);
+  back_off_agent(service, instance, now);
   if (!instance.proven && !service.has_slots())
     add_suspect(service, instance, Blame::Version, "", now);
 }
 
-Time review_failures(Service& service, Time now) {
+Time update_suspects(Service& service, Time now) {
   Suspects& suspects = service.suspects;
   if (suspects.exhausted) assign_blame(service, now);
   if (!suspects.failures.empty() && are_outdated(service, suspects.failures.back().instance)) {

@@ -32,7 +32,7 @@ inline constexpr Duration kSuspicionMax = hours(1);
 void note_start(Service& service, const Instance& instance);
 
 // Records that the instance failed before its program started. The caller must call
-// review_failures() afterwards.
+// update_suspects() afterwards.
 void note_failed_launch(Service& service, const Instance& instance, std::string why, Time now);
 
 // Records a failed launch of a task that can run only on its own agent. Returns false if the
@@ -59,7 +59,7 @@ void note_failed_program(Service& service, const Instance& instance, Time now);
 
 // Counts the failed launches for which the version is to blame, and ends the suspicions that have
 // expired. Returns the time at which the next suspicion or backoff ends.
-[[nodiscard]] Time review_failures(Service& service, Time now);
+[[nodiscard]] Time update_suspects(Service& service, Time now);
 
 // Returns true if further launches must wait, because launches have failed on many agents. The
 // instances that are still starting will show whether the version works.

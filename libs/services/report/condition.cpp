@@ -74,7 +74,7 @@ bool has_condition(const std::vector<Condition>& conditions, ConditionKind kind)
 
 ConditionStatus status_of(Condition condition) {
   const ConditionTraits& traits = traits_of(condition.kind);
-  return {.kind = std::string(traits.word),
+  return {.kind = std::string(traits.name),
           .severity = std::string(traits.severity),
           .subject = std::move(condition.subject),
           .what = std::move(condition.what),
@@ -84,7 +84,7 @@ ConditionStatus status_of(Condition condition) {
 
 const ConditionStatus* find_condition(const ServiceStatus& service, ConditionKind kind) {
   const auto found =
-      std::ranges::find(service.conditions, traits_of(kind).word, &ConditionStatus::kind);
+      std::ranges::find(service.conditions, traits_of(kind).name, &ConditionStatus::kind);
   return found == service.conditions.end() ? nullptr : &*found;
 }
 
@@ -92,8 +92,8 @@ std::string to_string(const ConditionStatus& condition) {
   return condition.remedy.empty() ? condition.what : condition.what + "; " + condition.remedy;
 }
 
-void date_conditions(const std::vector<ConditionStatus>& before, Time wall,
-                     std::vector<ConditionStatus>& conditions) {
+void set_condition_times(const std::vector<ConditionStatus>& before, Time wall,
+                         std::vector<ConditionStatus>& conditions) {
   for (ConditionStatus& one : conditions) {
     const auto earlier = std::ranges::find_if(before, [&](const ConditionStatus& other) {
       return other.kind == one.kind && other.subject == one.subject;

@@ -65,7 +65,7 @@ inline constexpr std::string_view kWarningSeverity = "warning";
 
 struct ConditionTraits {
   ConditionKind kind;
-  std::string_view word;  // The name of the kind in JSON and in metrics.
+  std::string_view name;  // The name of the kind in JSON and in metrics.
   std::string_view severity;
   // True if the condition is included in ServiceStatus::detail. False if commands print it on a
   // separate line.
@@ -90,7 +90,7 @@ void note_wait(Service& service, Condition wait);
 
 // Sets `since` in each of `conditions`. A condition with the same kind and subject as a condition
 // in `before` keeps that earlier time. A new condition gets the time `wall`.
-void date_conditions(const std::vector<ConditionStatus>& before, Time wall,
-                     std::vector<ConditionStatus>& conditions);
+void set_condition_times(const std::vector<ConditionStatus>& before, Time wall,
+                         std::vector<ConditionStatus>& conditions);
 
 }  // namespace meseta::services

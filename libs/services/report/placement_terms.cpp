@@ -14,7 +14,7 @@ std::vector<Ability> essential_abilities(const Service& service, const Abilities
   const bool in_docker = runs_in_docker(task, agent);
   std::vector<Ability> all;
   for (const KeyNeed& need : key_needs()) {
-    if (need.weight == KeyNeed::Weight::Essential && !(need.met_by_docker && in_docker) &&
+    if (need.importance == KeyNeed::Importance::Essential && !(need.met_by_docker && in_docker) &&
         need.applies({service, task, agent}) && std::ranges::count(all, need.ability) == 0)
       all.push_back(need.ability);
   }
@@ -35,24 +35,25 @@ std::vector<std::string> unchecked_keys(const TaskSpec& task, const std::vector<
 
 }  // namespace
 
-std::optional<PlacementTerms> placement_terms_of(const Service& service) {
+std::optional<PlacementSettings> placement_terms_of(const Service& service) {
   if (service.adopted) return std::nullopt;
   const TaskSpec& task = service.target.task;
   const bool has_home = service.path_home.used && !service.path_home.hostname.empty();
   const auto has_other_version = [&](const Instance& one) {
     return one.live() && one.version != service.target.number;
   };
-  PlacementTerms terms{
+  PlacementSettings terms{
       .constraints = task.constraints,
       .spread = task.spread,
       .spread_max = task.spread_max,
       .everywhere = service.terms.everywhere,
       .stops_first = service.stops_first() || service.has_slots(),
-      .bound = service.has_data() || service.has_bindings() || has_home || !owners_of(task).empty(),
+      .is_bound =
+          service.has_data() || service.has_bindings() || has_home || !owners_of(task).empty(),
       .mixed_versions = std::ranges::any_of(service.instances, has_other_version),
       .needs = essential_abilities(service, {}),
       .needs_without_docker = essential_abilities(service, {.lacks = {{Ability::Docker, {}}}}),
-      .user = task.user.empty() ? service.usual_user : task.user};
+      .user = task.user.empty() ? service.default_user : task.user};
   for (const Port& port : task.ports) {
     if (port.host != 0) terms.fixed_ports.push_back(port.host);
   }
@@ -60,7 +61,7 @@ std::optional<PlacementTerms> placement_terms_of(const Service& service) {
   return terms;
 }
 
-std::optional<Ability> missing_ability(const PlacementTerms& terms, const Abilities& agent) {
+std::optional<Ability> missing_ability(const PlacementSettings& terms, const Abilities& agent) {
   const bool lacks_docker = agent.lacks.contains(Ability::Docker);
   for (const Ability need : lacks_docker ? terms.needs_without_docker : terms.needs) {
     if (agent.lacks.contains(need) && (need != Ability::OtherUsers || agent.user != terms.user))

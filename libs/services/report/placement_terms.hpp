@@ -1,4 +1,4 @@
-// PlacementTerms are the settings of a service, other than its resources, that decide on which
+// PlacementSettings are the settings of a service, other than its resources, that decide on which
 // agents its instances can run. A master shows them to clients with read access, so they contain no
 // commands, variables, files or paths.
 #pragma once
@@ -15,7 +15,7 @@ namespace meseta::services {
 
 struct Service;
 
-struct PlacementTerms {
+struct PlacementSettings {
   placement::Selector constraints = {};
   // The agent property, such as a zone, over whose values the instances are spread. Empty if the
   // service has no `spread`.
@@ -25,7 +25,7 @@ struct PlacementTerms {
   // True if the service has `instances: all`, and so runs one instance on each matching agent.
   bool everywhere = false;
   bool stops_first = false;  // True if an instance stops before its replacement starts.
-  bool bound = false;        // True if a volume or a host folder ties each instance to its agent.
+  bool is_bound = false;     // True if a volume or a host folder ties each instance to its agent.
   // True if some instance runs a different version than the version that these terms describe.
   bool mixed_versions = false;
   std::vector<std::uint32_t> fixed_ports = {};
@@ -40,16 +40,16 @@ struct PlacementTerms {
   // necessary facts.
   std::vector<std::string> unchecked = {};
 
-  friend bool operator==(const PlacementTerms&, const PlacementTerms&) = default;
+  friend bool operator==(const PlacementSettings&, const PlacementSettings&) = default;
 };
 
 // Returns the placement settings of the service's target version, or nothing if the service runs a
 // version that the state lacks after a restore.
-[[nodiscard]] std::optional<PlacementTerms> placement_terms_of(const Service& service);
+[[nodiscard]] std::optional<PlacementSettings> placement_terms_of(const Service& service);
 
 // Returns the first ability that the service needs and the agent lacks, or nothing if the agent
 // lacks no needed ability.
-[[nodiscard]] std::optional<Ability> missing_ability(const PlacementTerms& terms,
+[[nodiscard]] std::optional<Ability> missing_ability(const PlacementSettings& terms,
                                                      const Abilities& agent);
 
 }  // namespace meseta::services

@@ -55,7 +55,7 @@ std::optional<Condition> move_of(const Service& service, const Instance& one) {
                                                    one.hostname + ", which is unavailable"};
   }
   if (!one.live() || service.terms.job) return std::nullopt;
-  const StopReason reason = one.departure.reason;
+  const StopReason reason = one.stop_request.reason;
   if (reason == StopReason::Stale)
     return Condition{ConditionKind::Move, "restarts to pick up new addresses"};
   if (reason == StopReason::Drain)
@@ -72,14 +72,14 @@ void add_moves(const Service& service, Conditions& all) {
   }
 }
 
-std::string remedy_for_room(const Service& service) {
-  for (const auto& [name, misfit] : service.misfits) {
-    if (!misfit.remedy.empty()) return misfit.remedy;
+std::string capacity_remedy(const Service& service) {
+  for (const auto& [name, reason] : service.unfit_reasons) {
+    if (!reason.remedy.empty()) return reason.remedy;
   }
   const TaskSpec& task = service.target.task;
   if (task.spread == "hostname" && task.spread_max == 1 && !service.has_data() &&
       service.instances.size() < service.terms.instances &&
-      has_misfit(service, Misfit::Kind::FullPlace))
+      has_unfit_reason(service, UnfitReason::Kind::FullPlace))
     return "`instances: all` runs one on each agent";
   const bool replaces = service.stable && service.stage == Service::Stage::Rolling &&
                         !service.has_slots() && !service.stops_first() && service.canaries() == 0 &&
@@ -89,19 +89,21 @@ std::string remedy_for_room(const Service& service) {
 
 // Adds a condition if the offers could not be used. It is left out if a quota is the cause, because
 // a quota makes offers smaller than what the agents really have free.
-void add_lack_of_room(const Service& service, Conditions& all) {
-  const bool is_explained =
-      has_condition(all, ConditionKind::Quota) || (has_condition(all, ConditionKind::NoAbleAgent) &&
-                                                   has_misfit(service, Misfit::Kind::Ability));
+void add_lack_of_capacity(const Service& service, Conditions& all) {
+  const bool is_explained = has_condition(all, ConditionKind::Quota) ||
+                            (has_condition(all, ConditionKind::NoAbleAgent) &&
+                             has_unfit_reason(service, UnfitReason::Kind::Ability));
   if (service.obstacle.empty() || is_explained || service.progress.awaits_limits) return;
-  const auto is_unable = [](const auto& one) { return one.second.kind == Misfit::Kind::Ability; };
+  const auto is_unable = [](const auto& one) {
+    return one.second.kind == UnfitReason::Kind::Ability;
+  };
   const bool lacks_ability =
-      !service.misfits.empty() && std::ranges::all_of(service.misfits, is_unable);
+      !service.unfit_reasons.empty() && std::ranges::all_of(service.unfit_reasons, is_unable);
   if (lacks_ability)
     std::erase_if(all, [](const Condition& one) { return one.kind == ConditionKind::AgentRoom; });
   all.push_back({ConditionKind::NoRoom,
                  (lacks_ability ? "no suitable agent: " : "no room: ") + service.obstacle,
-                 remedy_for_room(service)});
+                 capacity_remedy(service)});
 }
 
 std::string and_more_instances(std::ptrdiff_t count) {
@@ -146,7 +148,7 @@ void add_checks(const Service& service, Conditions& all) {
        unmapped_port_remedy(service, *worst)});
 }
 
-void add_volume_troubles(const Service& service, Conditions& all) {
+void add_volume_problems(const Service& service, Conditions& all) {
   for (const DataVolume& one : service.volumes) {
     if (one.growth_failure.empty() || one.megabytes >= service.target.task.data.megabytes) continue;
     all.push_back({ConditionKind::VolumeNotGrown, "volume " + std::to_string(one.index) +
@@ -156,7 +158,7 @@ void add_volume_troubles(const Service& service, Conditions& all) {
   const auto copy =
       std::ranges::find(service.copies, DataVolume::Phase::Deleting, &DataVolume::phase);
   if (copy == service.copies.end()) return;
-  const std::string& why = copy->leftover.empty() ? copy->refusal : copy->leftover;
+  const std::string& why = copy->erase_failure.empty() ? copy->refusal : copy->erase_failure;
   all.push_back({.kind = ConditionKind::Volume,
                  .what = "deletes a copy on " + copy->hostname + (why.empty() ? "" : ": " + why),
                  .subject = copy->id});
@@ -194,7 +196,7 @@ void add_ignored_fields(const Service& service, Conditions& all) {
 }
 
 // Adds the conditions that say why the service does not have the instances that it should have.
-void add_obstacles(const State& state, const Service& service, Conditions& all) {
+void add_wait_reasons(const State& state, const Service& service, Conditions& all) {
   add_dependency(state, service, all);
   add_failed_update(service, all);
   if (service.canaries() > 0 && is_complete(service))
@@ -202,7 +204,7 @@ void add_obstacles(const State& state, const Service& service, Conditions& all) 
   add_moves(service, all);
   all.insert(all.end(), service.waits.begin(), service.waits.end());
   all.insert(all.end(), service.findings.begin(), service.findings.end());
-  add_lack_of_room(service, all);
+  add_lack_of_capacity(service, all);
   if (service.terms.everywhere && service.stage != Service::Stage::Waiting &&
       service.terms.instances == 0 && !has_condition(all, ConditionKind::AgentSearch))
     all.push_back({ConditionKind::NoMatchingAgent, "no agent matches"});
@@ -229,7 +231,7 @@ const Service* blocker_of(const State& state, const Service& service) {
 }
 
 bool awaits_first_run(const Service* job) {
-  return job != nullptr && job->job.unrun && job->stage == Service::Stage::Done;
+  return job != nullptr && job->job.awaits_first_run && job->stage == Service::Stage::Done;
 }
 
 std::vector<Condition> conditions_of(const State& state, const Service& service) {
@@ -243,9 +245,9 @@ std::vector<Condition> conditions_of(const State& state, const Service& service)
   } else if (service.removed) {
     all = service.waits;
   } else {
-    add_obstacles(state, service, all);
+    add_wait_reasons(state, service, all);
   }
-  add_volume_troubles(service, all);
+  add_volume_problems(service, all);
   if (service.removed) return all;
   add_missed_run(service, all);
   add_unconfirmed(service, all);

@@ -195,7 +195,7 @@ ComposeWorld::Outcome ComposeWorld::up(const DrawnProject& project, const Deploy
   for (const auto& [obstacle, cure] : conversion->exemptions) {
     if (!place_at(*next.find(cure.service), cure.target)) return {obstacle};
   }
-  Outcome outcome{.left_behind = services::plan_data(*stack, state)->left_behind};
+  Outcome outcome{.left_behind = services::plan_data(*stack, state)->unused_data_warnings};
   known_.clear();
   for (const auto& [place, source] : services::catalog_of(state)) {
     for (const services::DataVolume& volume : state.find(place.owner)->volumes)

@@ -300,7 +300,7 @@ TEST_F(DataRuleTest, MoreReplicasOfAServiceNeverSplitTheVolumeThatItShares) {
   EXPECT_TRUE(has(up(shop_), "give it a new name"));
   shop_.services[1].name = "web";
   EXPECT_EQ(up(shop_), "");
-  EXPECT_EQ(service("web").target.task.container.data_of, "app");
+  EXPECT_EQ(service("web").target.task.container.data_owner, "app");
 }
 
 TEST_F(DataRuleTest, ReplicasGoOnSharingAVolumeWhoseServiceHasLeftTheFile) {

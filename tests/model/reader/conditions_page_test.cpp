@@ -17,9 +17,9 @@ TEST(ConditionsPage, HasTheTableAndEachKindOfCondition) {
   std::string table = "| key | ability | Docker suffices | without it |\n|---|---|---|---|\n";
   for (const services::KeyNeed& need : services::key_needs()) {
     table += "| " + (need.key.empty() ? "any" : "`" + std::string(need.key) + "`") + " | `" +
-             std::string(services::traits_of(need.ability).word) + "` | " +
+             std::string(services::traits_of(need.ability).name) + "` | " +
              (need.met_by_docker ? "yes " : "") + "| " +
-             kWithout.at(static_cast<std::size_t>(need.weight)) + " |\n";
+             kWithout.at(static_cast<std::size_t>(need.importance)) + " |\n";
   }
   const std::string path = "docs/reference/conditions.md";
   testing::expect_generated(path, table);
@@ -27,7 +27,7 @@ TEST(ConditionsPage, HasTheTableAndEachKindOfCondition) {
   for (const services::ConditionTraits& one : services::condition_traits()) {
     const std::size_t row = page.find("| `" + std::string(one.severity) + "` |");
     EXPECT_THAT(page.substr(row, page.find('\n', row) - row),
-                ::testing::HasSubstr("`" + std::string(one.word) + "`"));
+                ::testing::HasSubstr("`" + std::string(one.name) + "`"));
   }
 }
 

@@ -122,7 +122,7 @@ Abilities agent_without(const std::set<Ability>& lacking) {
   Abilities all{.user = "meseta"};
   for (const services::AbilityTraits& one : services::ability_traits())
     all.note(one.ability, !lacking.contains(one.ability),
-             {"no " + std::string(one.word), "get it"});
+             {"no " + std::string(one.name), "get it"});
   return all;
 }
 
@@ -212,7 +212,7 @@ std::set<Ability> unmet_among(const std::set<Ability>& needed, const KeyExample&
 bool names_one_of(const services::ConditionStatus* condition, const std::set<Ability>& unmet) {
   return condition != nullptr && !condition->remedy.empty() &&
          std::ranges::any_of(unmet, [&](Ability one) {
-           return condition->what.find("(no " + std::string(services::traits_of(one).word) + ")") !=
+           return condition->what.find("(no " + std::string(services::traits_of(one).name) + ")") !=
                   std::string::npos;
          });
 }

@@ -65,7 +65,9 @@ std::string DrainEffects::obstacle(bool at_the_end) {
   next_look_ = now + kEffectsLook;
   auto before = std::exchange(stuck_since_, {});
   for (const auto& [name, service] : visible_services(master_)) {
-    const auto stays = [&](const auto& one) { return one.stays && hosts_.contains(one.hostname); };
+    const auto stays = [&](const auto& one) {
+      return one.stop_blocked && hosts_.contains(one.hostname);
+    };
     if (std::none_of(service.instances.begin(), service.instances.end(), stays) ||
         (!at_the_end && has_help_coming(service)))
       continue;

@@ -10,9 +10,9 @@ namespace {
 constexpr const char* kRangeFlag = "private-network-range";
 
 std::vector<private_network::UsedRange> ranges_used_by(const accounts::MachineRecord& record) {
-  std::vector<services::Ip> addresses{services::ip_in(record.place.ip)};
+  std::vector<services::Ip> addresses{services::parse_ip(record.place.ip)};
   for (const std::string& master : record.masters)
-    addresses.push_back(services::ip_in(master.substr(0, master.find(':'))));
+    addresses.push_back(services::parse_ip(master.substr(0, master.find(':'))));
   return private_network::used_ranges(addresses);
 }
 

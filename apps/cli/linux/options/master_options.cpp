@@ -217,7 +217,7 @@ Result<void> read_secrets_key(const std::string& value, Options& to) {
 }
 
 OptionFlags namespace_options() {
-  using Tunnel = services::NetworkTerms::Tunnel;
+  using Tunnel = services::NetworkSettings::Tunnel;
   return {
       {{.name = "secrets-key",
         .value = "FILE",

@@ -99,7 +99,7 @@ class FolderLink final : public SchedulerLink {
     preview.masters = present->framework.masters;
     auto plan = services::plan_data(asked.change.stack, present->state);
     TRY(plan);
-    preview.left_behind = std::move(plan->left_behind);
+    preview.left_behind = std::move(plan->unused_data_warnings);
     for (const services::ServiceSpec& spec : plan->stack.services) {
       const services::Service* const old = present->state.find(spec.name);
       if (old == nullptr || old->removed) continue;

@@ -159,7 +159,8 @@ std::vector<std::string> data_under_other_names(SchedulerLink& link, const servi
     };
     const auto has_data = [&](const services::ServiceStatus& one) {
       return !one.volumes.empty() && one.project.from_folder &&
-             (own.from_folder ? one.project.outline == own.outline : names_data_of(stack, one));
+             (own.from_folder ? one.project.outline_hash == own.outline_hash
+                              : names_data_of(stack, one));
     };
     if (view.space == stack.space || !std::ranges::all_of(stack.services, is_there) ||
         std::ranges::none_of(view.services, has_data))

@@ -213,7 +213,7 @@ Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std
 Result<void> announce_data(const Flags& flags, SchedulerLink& link, const StackFile& file,
                            const AskedChange& asked) {
   const auto has_data = [](const services::ServiceSpec& one) {
-    return !one.task.data.empty() || !one.task.container.data_of.empty();
+    return !one.task.data.empty() || !one.task.container.data_owner.empty();
   };
   if (file.cures.empty() && std::ranges::none_of(file.stack.services, has_data)) return {};
   auto preview = link.preview(asked);

@@ -17,7 +17,7 @@ namespace meseta {
 namespace {
 
 constexpr std::chrono::seconds kNetworkTending(2);
-constexpr std::chrono::nanoseconds kProbeRound(services::PeerLiveness::kRound.ns);
+constexpr std::chrono::nanoseconds kProbeRound(services::PeerLiveness::kProbeInterval.ns);
 constexpr std::chrono::seconds kAdmissionWait(20);
 
 std::string obstacle_of_machine() {
@@ -42,8 +42,8 @@ AgentNetwork::~AgentNetwork() { stop(); }
 
 void AgentNetwork::start(Options options) {
   options_ = std::move(options);
-  report_.obstacle = options_.obstacle.empty() ? obstacle_of_machine() : options_.obstacle;
-  if (!report_.obstacle.empty()) return;
+  report_.problem = options_.obstacle.empty() ? obstacle_of_machine() : options_.obstacle;
+  if (!report_.problem.empty()) return;
   keeper_ = std::make_unique<private_network::RouterKeeper>(options_.work, options_.port);
   report_ = keeper_->report();
   thread_ = std::thread([this] { work(); });
@@ -124,8 +124,8 @@ void AgentNetwork::work() {
 }
 
 Result<void> AgentNetwork::admit(const ContainerPlan& plan) {
-  if (!keeper_) return refuse("this machine has no private network: " + report().obstacle);
-  const services::Ip ip = services::ip_in(plan.network.private_address);
+  if (!keeper_) return refuse("this machine has no private network: " + report().problem);
+  const services::Ip ip = services::parse_ip(plan.network.private_address);
   std::unique_lock lock(keeper_mutex_);
   applied_.wait_for(lock, kAdmissionWait, [&] { return stopping_ || keeper_->expects(ip); });
   if (keeper_->expects(ip)) return keeper_->admit(plan);

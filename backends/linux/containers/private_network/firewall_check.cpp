@@ -84,7 +84,7 @@ std::optional<Outside> find_outside(const std::vector<netlink::Route>& routes, I
       best = &one;
   }
   if (best == nullptr) return std::nullopt;
-  if (best->to.prefix == 0) return Outside{services::ip_in(kOutsider), best->link};
+  if (best->to.prefix == 0) return Outside{services::parse_ip(kOutsider), best->link};
   Ip ip = best->to.ip + 1;
   while (is_own_ip(services::ip_text(ip)) && ip < best->to.ip + 6) ++ip;
   return Outside{ip, best->link};
@@ -208,7 +208,7 @@ Result<BlockedWays> check_firewall(const Router& router, Ip agent) {
   const auto outside = find_outside(*routes, agent);
   if (!outside) return BlockedWays();
   std::vector<Words> packets{check_packet(router.uplink(), outside->ip, kHttpsKey)};
-  const Ip own = services::ip_in(ip_towards(services::ip_text(outside->ip)));
+  const Ip own = services::parse_ip(ip_towards(services::ip_text(outside->ip)));
   std::string unchecked;
   if (const auto port = router.first_open_port(); port && own != 0) {
     const auto redirected = receive_as_from(*outside, *machine, *link);

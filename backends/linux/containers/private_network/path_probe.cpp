@@ -94,7 +94,7 @@ void PathProbe::send_small(const RouterTable& table) {
 
 void PathProbe::send_large(const RouterTable& table) {
   const std::vector<const RouterTable::Peer*> used = table.used_peers();
-  std::map<Endpoint, services::PathWidth> before = std::exchange(widths_, {});
+  std::map<Endpoint, services::PathMtu> before = std::exchange(widths_, {});
   for (const RouterTable::Peer* const peer : used) {
     auto known = before.extract(peer->known.endpoint);
     known ? void(widths_.insert(std::move(known)))

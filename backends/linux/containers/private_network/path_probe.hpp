@@ -27,7 +27,7 @@ class PathProbe {
   explicit PathProbe(services::PeerLiveness::Agents silent) : liveness_(std::move(silent)) {}
 
   // Evaluates the answers to the previous round, and sends the requests of the next round. `mtu` is
-  // the MTU of the tunnel's link. Call it once every PeerLiveness::kRound.
+  // the MTU of the tunnel's link. Call it once every PeerLiveness::kProbeInterval.
   void next_round(const Router& router, const RouterTable& table, std::uint32_t mtu);
 
   [[nodiscard]] const services::PeerLiveness::Agents& silent() const { return liveness_.silent(); }
@@ -52,7 +52,7 @@ class PathProbe {
   std::map<Ip, std::vector<std::uint64_t>> small_requests_;
   // The peers that got large requests in this round, by the addresses of their routers.
   std::map<Ip, Endpoint> large_requests_;
-  std::map<Endpoint, services::PathWidth> widths_;  // The measured path width for each peer in use.
+  std::map<Endpoint, services::PathMtu> widths_;  // The measured path width for each peer in use.
   std::size_t small_turn_ = 0;
   std::size_t large_turn_ = 0;
 };

@@ -83,7 +83,7 @@ pollfd wish_for(const Descriptor& socket, int events) {
 
 bool needs_relay(const HostResolver& resolver, const services::IpRange& range) {
   const std::string& first = resolver.own_servers.front();
-  const services::Ip ip = services::ip_in(first);
+  const services::Ip ip = services::parse_ip(first);
   return ip == 0 || range.contains(ip) || is_own_ip(first);
 }
 

@@ -167,7 +167,7 @@ Result<void> Router::check_uplink(netlink::Socket& machine) const {
 Result<void> Router::make_uplink(const services::IpRange& range) {
   auto machine = netlink::Socket::open();
   TRY(machine);
-  uplink_ = services::ip_in(read_file(folder_ + kUplinkFile).value_or(""));
+  uplink_ = services::parse_ip(read_file(folder_ + kUplinkFile).value_or(""));
   if (range.contains(uplink_) && check_uplink(*machine)) return {};
   ::unlink((folder_ + kUplinkFile).c_str());
   TRY(remove_link_named(*machine, link_name()));

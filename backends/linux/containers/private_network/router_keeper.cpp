@@ -64,16 +64,16 @@ services::NetworkUpdate RouterKeeper::sparing_members(services::NetworkUpdate wh
   for (const services::NetworkEntry& entry : table_.as_update().entries) {
     if (spaces.contains(entry.space)) spared_[entry.key()] = entry.space;
   }
-  for (const std::string& space : whole.kept)
+  for (const std::string& space : whole.kept_namespaces)
     std::erase_if(spared_, [&](const auto& one) { return one.second == space; });
-  whole.kept.insert(whole.kept.end(), spaces.begin(), spaces.end());
+  whole.kept_namespaces.insert(whole.kept_namespaces.end(), spaces.begin(), spaces.end());
   return whole;
 }
 
 void RouterKeeper::drop_spared() {
   if (spared_.empty()) return;
   const std::set<std::string> spaces = spaces_with_members();
-  services::NetworkUpdate update{.revision = table_.revision(), .terms = table_.terms()};
+  services::NetworkUpdate update{.revision = table_.revision(), .settings = table_.terms()};
   for (const auto& [key, space] : spared_) {
     if (!spaces.contains(space)) update.removed.push_back(key);
   }
@@ -83,7 +83,7 @@ void RouterKeeper::drop_spared() {
 void RouterKeeper::apply(std::span<const services::NetworkUpdate> updates) {
   RouterTable::Change change;
   for (const services::NetworkUpdate& update : updates) {
-    table_.apply(update.whole ? sparing_members(update) : update, change);
+    table_.apply(update.is_full_table ? sparing_members(update) : update, change);
     for (const services::NetworkEntry& entry : update.entries) spared_.erase(entry.key());
     for (const std::string& key : update.removed) spared_.erase(key);
   }
@@ -310,7 +310,7 @@ bool RouterKeeper::expects(Ip address) const {
 Result<void> RouterKeeper::admit(const ContainerPlan& plan) {
   TRY(start_relay());
   resolver_.clear();
-  const Ip address = services::ip_in(plan.network.private_address);
+  const Ip address = services::parse_ip(plan.network.private_address);
   const Membership member{.router = router_.namespace_path(),
                           .space = table_.space_of(address),
                           .hostname = plan.hostname,

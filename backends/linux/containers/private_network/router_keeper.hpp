@@ -35,7 +35,7 @@ class RouterKeeper {
   // every few seconds.
   void tend();
   // Probes the paths to the other routers, and steers connections away from machines that do not
-  // answer. Call it once every PeerLiveness::kRound.
+  // answer. Call it once every PeerLiveness::kProbeInterval.
   void probe();
   void store();
   // Removes the router and forgets the table, even if instances still run.

@@ -101,12 +101,13 @@ void lead_port(const services::PublishedPort& port, const services::NetworkEntry
   }
   std::vector<std::string> targets;
   for (const auto& one : services::targets_of(entry, context.silent_agents)) {
-    if (!port.keeps_client || context.own_agents.contains(one.agent))
+    if (!port.keeps_client_ip || context.own_agents.contains(one.agent))
       targets.push_back(ip_text(one.address) + " . " + std::to_string(port.to));
   }
   if (targets.empty()) return;
   const std::string chain = "port_" + std::to_string(port.key());
-  rules.chains[chain] = {"meta l4proto " + protocol + (port.keeps_client ? "" : " ct mark set 1") +
+  rules.chains[chain] = {"meta l4proto " + protocol +
+                         (port.keeps_client_ip ? "" : " ct mark set 1") +
                          " dnat ip addr . port to " + choice_of(targets)};
   rules.elements[{"ports", port_element(port.key())}] = "goto " + chain;
 }
@@ -137,7 +138,8 @@ void filter_members(const services::NetworkEntry& entry, const RouterRules::Cont
     for (const std::string& mark : admitted) rules.elements[{"allowed", mark + " . " + address}];
     if (!context.own_agents.contains(one.agent)) continue;
     rules.elements[{"selves", address + " . " + address}];
-    if (services::are_all_internal(entry.joins.networks)) rules.elements[{"internal", address}];
+    if (services::are_all_internal(entry.membership.networks))
+      rules.elements[{"internal", address}];
   }
 }
 

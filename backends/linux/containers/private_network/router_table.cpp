@@ -16,7 +16,7 @@ services::NetworkEntry names_of(const services::NetworkEntry& entry) {
                                .aliases = entry.aliases,
                                .allowed = entry.allowed,
                                .is_single = entry.is_single,
-                               .joins = entry.joins};
+                               .membership = entry.membership};
   for (const auto& index : entry.indexes) names.indexes.push_back({index.address});
   return names;
 }
@@ -125,7 +125,7 @@ void RouterTable::apply_peers(const services::NetworkUpdate& update, Change& cha
 void RouterTable::apply_whole(const services::NetworkUpdate& update) {
   own_ = update.receiver;
   std::erase_if(entries_, [&](const auto& one) {
-    return std::ranges::count(update.kept, one.second.space) == 0;
+    return std::ranges::count(update.kept_namespaces, one.second.space) == 0;
   });
   for (const Entry& entry : update.entries) entries_[entry.key()] = entry;
   admitters_.clear();
@@ -137,15 +137,15 @@ void RouterTable::apply_whole(const services::NetworkUpdate& update) {
 
 void RouterTable::apply(const services::NetworkUpdate& update, Change& change) {
   revision_ = update.revision;
-  terms_ = update.terms;
-  change.whole = change.whole || update.whole;
-  if (update.whole) apply_whole(update);
+  terms_ = update.settings;
+  change.whole = change.whole || update.is_full_table;
+  if (update.is_full_table) apply_whole(update);
   // An empty list of masters is ignored, because a new leader needs a moment to find the masters'
   // addresses.
   const bool has_other_masters = !update.masters.empty() && masters_ != update.masters;
   const bool has_departures = std::ranges::any_of(
       update.departed, [this](std::uint64_t agent) { return of_agents_.contains(agent); });
-  if (update.whole || !update.peers.empty() || has_other_masters || has_departures) {
+  if (update.is_full_table || !update.peers.empty() || has_other_masters || has_departures) {
     const RouterRules before = RouterRules::closing(daemons());
     if (has_other_masters) masters_ = update.masters;
     apply_peers(update, change);
@@ -153,7 +153,7 @@ void RouterTable::apply(const services::NetworkUpdate& update, Change& change) {
     change.all_peers = true;
     change.script += change_script(before, RouterRules::closing(daemons()));
   }
-  if (update.whole) return;
+  if (update.is_full_table) return;
   // Compute one difference for all changed entries together, because a port can move from one entry
   // to another.
   RouterRules before;
@@ -211,7 +211,7 @@ std::string RouterTable::whole_script(Ip machine) {
 
 services::NetworkUpdate RouterTable::as_update() const {
   services::NetworkUpdate all{
-      .whole = true, .terms = terms_, .receiver = own_, .masters = masters_};
+      .is_full_table = true, .settings = terms_, .receiver = own_, .masters = masters_};
   for (const auto& [key, entry] : entries_) all.entries.push_back(entry);
   for (const auto& [endpoint, peer] : known_) all.peers.push_back(peer);
   return all;

@@ -46,7 +46,7 @@ class RouterTable {
   [[nodiscard]] const services::PeerLiveness::Agents& silent() const { return silent_; }
   [[nodiscard]] bool empty() const { return entries_.empty(); }
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
-  [[nodiscard]] const services::NetworkTerms& terms() const { return terms_; }
+  [[nodiscard]] const services::NetworkSettings& terms() const { return terms_; }
   [[nodiscard]] Endpoint own_endpoint() const { return own_; }
   [[nodiscard]] Ip own_router() const;
   // Returns the other agent processes that have a router.
@@ -86,7 +86,7 @@ class RouterTable {
   [[nodiscard]] std::set<Endpoint> daemons() const;
 
   std::uint64_t revision_ = 0;
-  services::NetworkTerms terms_;
+  services::NetworkSettings terms_;
   Endpoint own_;
   std::vector<Endpoint> masters_;
   std::map<std::string, Entry> entries_;

@@ -26,7 +26,7 @@ constexpr const char* kTunnelKeyFile = "/key";
 constexpr std::size_t kTunnelKeyBytes = 32;
 
 bool is_vxlan(const RouterTable& table) {
-  return table.terms().tunnel == services::NetworkTerms::Tunnel::Vxlan;
+  return table.terms().tunnel == services::NetworkSettings::Tunnel::Vxlan;
 }
 
 netlink::Address range_of(const RouterTable& table) {

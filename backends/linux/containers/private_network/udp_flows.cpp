@@ -24,13 +24,13 @@ std::set<Endpoint> misled_flows(const std::string& listing, const std::vector<Ip
         values.push_back(word.substr(key.size()));
     }
     if (values.size() < 4) continue;
-    const Endpoint to{services::ip_in(values[1]),
+    const Endpoint to{services::parse_ip(values[1]),
                       static_cast<std::uint16_t>(std::atoi(values[2].c_str()))};
     if (std::ranges::count(own, to.ip) == 0) continue;
     const std::uint32_t key = services::PublishedPort{.port = to.port, .udp = true}.key();
     const bool is_published = ports.open.contains(key) ||
                               (ports.loopback.contains(key) && to.ip >> 24U == kLoopbackNetwork);
-    const Ip receiver = services::ip_in(values[3]);
+    const Ip receiver = services::parse_ip(values[3]);
     if (receiver == (is_published ? to.ip : router)) misled.insert(to);
   }
   return misled;

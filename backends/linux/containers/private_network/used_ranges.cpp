@@ -40,7 +40,7 @@ std::vector<UsedRange> used_ranges(const std::vector<services::Ip>& addresses) {
   for (const netlink::Route& route : routes.value_or(std::vector<netlink::Route>()))
     add_address("the gateway ", route.gateway);
   for (const std::string& server : HostResolver::read().own_servers)
-    add_address("the name server ", services::ip_in(server));
+    add_address("the name server ", services::parse_ip(server));
   for (const services::Ip ip : addresses) add_address("the machine ", ip);
   return used;
 }

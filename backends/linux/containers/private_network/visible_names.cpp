@@ -38,7 +38,7 @@ std::vector<ServiceName> all_names_of(const NetworkEntry& entry) {
 // Returns true if `one` is an alias that its service has only in networks that are not in `shared`.
 bool holds_elsewhere(const ServiceName& one, const std::set<std::string>& shared) {
   bool is_of_network = false;
-  for (const services::JoinedNetwork& network : one.entry->joins.networks) {
+  for (const services::JoinedNetwork& network : one.entry->membership.networks) {
     if (std::ranges::count(network.aliases, one.name) == 0) continue;
     if (shared.contains(network.name)) return false;
     is_of_network = true;
@@ -57,7 +57,8 @@ void add_reached_names(const NetworkEntry& reader, const std::set<std::string>& 
   if (shared.empty()) return;
   Claimant claimant = Claimant::OwnNamespace;
   if (entry.space != reader.space) {
-    const bool has_same_owner = entry.joins.owner && entry.joins.owner == reader.joins.owner;
+    const bool has_same_owner =
+        entry.membership.owner && entry.membership.owner == reader.membership.owner;
     claimant = has_same_owner ? Claimant::OwnOwner : Claimant::OtherOwner;
     if (shared.size() == 1 && shared.contains("")) claimant = Claimant::Nobody;
   }
@@ -124,7 +125,8 @@ std::vector<std::string> visible_names(const NetworkEntry& reader,
     if (one.claimant == Claimant::OwnNamespace || one.claimant == Claimant::Nobody) continue;
     Claim& claim = claims[folded_name(one.name)];
     claim.best = std::min(claim.best, one.claimant);
-    if (one.claimant == Claimant::OtherOwner) claim.other_owners.insert(one.entry->joins.owner);
+    if (one.claimant == Claimant::OtherOwner)
+      claim.other_owners.insert(one.entry->membership.owner);
   }
   for (const NetworkEntry* const entry : candidates) {
     if (claims.empty() || entry->space != reader.space || entry->address == 0) continue;

@@ -57,7 +57,7 @@ Result<void> begin_guard(const std::string& work, const PersistentVolume& volume
   // A failed removal of an earlier volume can have left a guard file behind.
   if (!adopted) ::unlink(path.c_str());
   if (!adopted || access(path.c_str(), F_OK) == 0 ||
-      services::VolumeGuard::of_new(volume.id).obstacle().empty())
+      services::VolumeGuard::of_new(volume.id).wait_reason().empty())
     return {};
   return write_guard(work, volume, {});
 }
@@ -66,7 +66,7 @@ Result<void> check_volume_is_usable(const std::string& work, const PersistentVol
   TRY(check_volume_is_ready(work, volume));
   keep_block_for(guard_path(work, volume));
   const auto guard = read_guard(work, volume);
-  const std::string why = guard ? guard->obstacle() : guard.error().message;
+  const std::string why = guard ? guard->wait_reason() : guard.error().message;
   if (why.empty()) return {};
   return refuse("volume '" + volume.id + "' of role '" + volume.role + "': " + why);
 }

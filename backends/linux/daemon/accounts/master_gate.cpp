@@ -161,7 +161,7 @@ std::string MasterGate::ticket(const HttpRequest& request, const std::string& ag
 void MasterGate::follow_announced_address(const Account& account, const AgentInfo& info) {
   const std::string ip = info.ip.str();
   if (account.rights.role != Role::Agent || info.hostname.view() != account.machine_name() ||
-      services::ip_in(ip) == 0 || ip.starts_with("127.") || ip == account.machine.ip)
+      services::parse_ip(ip) == 0 || ip.starts_with("127.") || ip == account.machine.ip)
     return;
   keeper_.change(
       [ip, principal = account.principal](Accounts& accounts) -> ErrorOr<void> {

@@ -33,7 +33,7 @@ services::Abilities lasting_abilities(const DaemonOptions& options, const HostLa
            {"its agent has neither --secrets-dir nor a secrets module",
             "start an agent with --secrets-dir"});
   all.has.insert(Ability::RegistryLogins);
-  const std::string obstacle = options.containers.private_network->report().obstacle;
+  const std::string obstacle = options.containers.private_network->report().problem;
   all.note(Ability::PrivateNetwork, obstacle.empty(), {obstacle, is_root ? "" : as_root});
   all.has.insert(Ability::NetworkParts);
   return all;

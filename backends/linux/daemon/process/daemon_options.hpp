@@ -139,7 +139,7 @@ struct DaemonOptions {
   std::string ip6;
 
   // The settings of the private network. They are used by the master in this process.
-  services::NetworkTerms private_network;
+  services::NetworkSettings private_network;
 
   // If true, `socket_file` is open to all users and serves only executors. See executor_socket.hpp.
   bool executor_socket = false;

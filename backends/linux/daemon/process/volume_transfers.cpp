@@ -77,7 +77,7 @@ Result<void> obey_on_disk(const services::DataOrder& order, const std::string& w
   const auto before = read_guard(work, volume);
   TRY(before);
   answer.guard = *before;
-  answer.guard.obey(order);
+  answer.guard.apply_order(order);
   if (answer.guard != *before) {
     constexpr std::array kPoints{"transfer: open", "transfer: sealed", "transfer: retired",
                                  "transfer: incomplete"};

@@ -9,11 +9,11 @@ namespace meseta {
 void write_abilities(const services::Abilities& abilities, JsonWriter& json) {
   json.key("user").text(abilities.user);
   json.key("has").open_array(JsonWriter::Shape::Flat);
-  for (const services::Ability one : abilities.has) json.text(services::traits_of(one).word);
+  for (const services::Ability one : abilities.has) json.text(services::traits_of(one).name);
   json.close();
   json.key("lacks").open_object();
   for (const auto& [ability, lack] : abilities.lacks) {
-    json.key(services::traits_of(ability).word).open_object(JsonWriter::Shape::Flat);
+    json.key(services::traits_of(ability).name).open_object(JsonWriter::Shape::Flat);
     json.key("why").text(lack.why);
     json.key("remedy").text(lack.remedy);
     json.close();
@@ -26,9 +26,9 @@ services::Abilities abilities_from(Json object) {
   const std::vector<std::string> has = texts_in(object, "has");
   const std::optional<Json> lacks = json_at(object, "lacks");
   for (const services::AbilityTraits& one : services::ability_traits()) {
-    if (const auto lack = lacks ? json_at(*lacks, one.word) : std::nullopt) {
+    if (const auto lack = lacks ? json_at(*lacks, one.name) : std::nullopt) {
       abilities.lacks[one.ability] = {text_in(*lack, "why"), text_in(*lack, "remedy")};
-    } else if (std::ranges::count(has, one.word) > 0) {
+    } else if (std::ranges::count(has, one.name) > 0) {
       abilities.has.insert(one.ability);
     }
   }

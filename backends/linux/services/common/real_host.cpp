@@ -72,7 +72,7 @@ bool RealHost::hear(const MessageToFramework& message, services::ServicesPolicy&
     return true;
   }
   const auto answer = api::read_refill(message.data.view());
-  if (answer) policy.refilled(message.executor, answer->ticket);
+  if (answer) policy.on_refilled(message.executor, answer->ticket);
   return answer.has_value();
 }
 

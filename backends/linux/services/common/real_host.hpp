@@ -61,7 +61,7 @@ class RealHost final : public services::Host {
     return options_.host_of_volume ? options_.host_of_volume(id, role) : "";
   }
   [[nodiscard]] services::AddressPool* address_pool() override { return options_.address_pool; }
-  [[nodiscard]] std::string network_obstacle(AgentId agent) const override {
+  [[nodiscard]] std::string network_problem(AgentId agent) const override {
     return options_.network_obstacle ? options_.network_obstacle(agent) : "is in no namespace";
   }
   [[nodiscard]] bool is_routed(const services::NetworkEntry& entry) override {
@@ -75,8 +75,8 @@ class RealHost final : public services::Host {
       const std::vector<services::DataVolume>& known) const override {
     return options_.host_of_copy ? options_.host_of_copy(id, role, known) : "";
   }
-  [[nodiscard]] bool has_paths() const override { return options_.ask_for_paths != nullptr; }
-  void ask(AgentId agent, const services::PathQuestion& question) override {
+  [[nodiscard]] bool can_query_paths() const override { return options_.ask_for_paths != nullptr; }
+  void query_paths(AgentId agent, const services::PathQuestion& question) override {
     options_.ask_for_paths(agent, question);
   }
   [[nodiscard]] std::vector<Ref<AgentInfo>> absent_agents() const override {

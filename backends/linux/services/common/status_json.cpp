@@ -35,7 +35,7 @@ void write_members(const services::InstanceStatus& instance, JsonWriter& json) {
   write_ports_of(instance.ports, json);
   if (instance.index) json.key("index").number(*instance.index);
   write_texts(instance.companions, json.key("companions"));
-  if (instance.stays) json.key("stays").boolean(true);
+  if (instance.stop_blocked) json.key("stays").boolean(true);
 }
 
 void write_members(const services::Address& instance, JsonWriter& json) {
@@ -189,7 +189,7 @@ services::InstanceStatus instance_from(Json one) {
           .ports = ports_at(one),
           .index = json_at(one, "index") ? std::optional(count_at(one, "index")) : std::nullopt,
           .companions = texts_in(one, "companions"),
-          .stays = is_set(one, "stays")};
+          .stop_blocked = is_set(one, "stays")};
 }
 
 services::Journal journal_from(Json service) {
@@ -255,7 +255,7 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
     json.key("name").text(status.project.name);
     json.key("from_folder").boolean(status.project.from_folder);
     json.key("names_namespace").boolean(status.project.names_namespace);
-    json.key("outline").text(status.project.outline);
+    json.key("outline").text(status.project.outline_hash);
     json.key("file").text(status.project.file);
     json.close();
   }

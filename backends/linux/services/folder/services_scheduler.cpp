@@ -49,7 +49,7 @@ ServicesScheduler::ServicesScheduler(StateFolder folder, Options options)
       options_(std::move(options)),
       abilities_(reactor_, options_.masters->options().caller,
                  [this](bool only_quotas) {
-                   if (!tenure_ || !tenure_->policy->review_cluster(only_quotas)) return;
+                   if (!tenure_ || !tenure_->policy->on_cluster_changed(only_quotas)) return;
                    framework_.wake();
                    reactor_.turn();
                  }),
@@ -182,7 +182,7 @@ void ServicesScheduler::follow_services() {
   const services::State& state = tenure_->policy->state();
   const bool has_services = !state.services.empty();
   if (!has_services && subscription.id().empty()) return idle();
-  if (subscription.next(state, reactor_.clock().now())) {
+  if (subscription.should_subscribe(state, reactor_.clock().now())) {
     framework_.start(*tenure_->policy, subscription.info(), subscription.id());
   }
   if (!has_services) framework_.tear_down();
@@ -271,7 +271,7 @@ Result<void> ServicesScheduler::report() {
   for (const services::Service& service : state.services) {
     report.services.push_back(services::status_of(state, service));
     if (auto& conditions = report.services.back().conditions; !conditions.empty()) {
-      services::date_conditions(earlier[service.name], {utc_now()}, conditions);
+      services::set_condition_times(earlier[service.name], {utc_now()}, conditions);
       conditions_[service.name] = conditions;
     }
     const std::string& line = lines[service.name] = to_string(report.services.back());

@@ -92,7 +92,7 @@ std::string note_on_unknown_instances(const services::Change& change,
   return "";
 }
 
-// Sets Terms::unagreed, the names that need another namespace's consent, for each service in
+// Sets Terms::pending_consent, the names that need another namespace's consent, for each service in
 // `stack`. Returns a line of text for each service that has new names of this kind.
 std::string note_unagreed_names(const NamespaceAccess& access, const services::State& state,
                                 services::Stack& stack) {
@@ -101,9 +101,9 @@ std::string note_unagreed_names(const NamespaceAccess& access, const services::S
     const services::Service* const known = state.find(spec.name);
     const services::Terms* const present =
         known == nullptr || known->removed ? nullptr : &known->terms;
-    spec.terms.unagreed = access.unagreed_names(spec.name, spec.terms, present);
-    if (spec.terms.unagreed.empty() ||
-        (present != nullptr && present->unagreed == spec.terms.unagreed))
+    spec.terms.pending_consent = access.unagreed_names(spec.name, spec.terms, present);
+    if (spec.terms.pending_consent.empty() ||
+        (present != nullptr && present->pending_consent == spec.terms.pending_consent))
       continue;
     lines += spec.name + ": services of " +
              separated(services::namespaces_to_consent(spec.terms), ", ") +
@@ -114,7 +114,7 @@ std::string note_unagreed_names(const NamespaceAccess& access, const services::S
 
 bool may_have_data(const services::Stack& stack) {
   return !stack.project.empty() || std::ranges::any_of(stack.services, [](const auto& one) {
-    return !one.task.data.empty() || !one.task.container.data_of.empty() ||
+    return !one.task.data.empty() || !one.task.container.data_owner.empty() ||
            !one.task.container.mounts.empty();
   });
 }
@@ -288,7 +288,7 @@ void ChangeRequests::hand_over(const Job& job) {
   if (auto no = caller.refusal(job->space, owner)) return finish(job, *std::move(no));
   const NamespaceAccess access = caller.access(job->space, owner, info.user.str());
   for (services::Service& service : handed.state.services) {
-    service.terms.unagreed = access.unagreed_names(service.name, service.terms, nullptr);
+    service.terms.pending_consent = access.unagreed_names(service.name, service.terms, nullptr);
     const auto allowed = service.removed ? Result<void>() : access.check_running(service);
     if (!allowed) return finish(job, refused(403, allowed.error().message));
   }

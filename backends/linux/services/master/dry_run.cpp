@@ -52,7 +52,7 @@ void forget_earlier_counts(services::State& state) {
     service.data_names.clear();
     service.path_home = {};
     service.terms.calls.clear();
-    service.terms.unagreed.clear();
+    service.terms.pending_consent.clear();
   }
 }
 
@@ -94,8 +94,8 @@ Result<void> write_dry_run(const services::Change& change, const services::Chang
   TRY(services::make_change(change, facts, after));
   auto plan = services::plan_data(change.stack, before);
   TRY(plan);
-  add_unknown_volumes(unknown, after, plan->left_behind);
-  write_texts(plan->left_behind, json.key("left_behind"));
+  add_unknown_volumes(unknown, after, plan->unused_data_warnings);
+  write_texts(plan->unused_data_warnings, json.key("left_behind"));
   services::State renamed = before;
   services::hand_over_data(*plan, renamed);
   json.key("changes").open_array();

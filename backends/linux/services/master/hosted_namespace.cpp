@@ -98,7 +98,7 @@ void HostedNamespace::run(services::State state) {
             // The policy knows only the name that the namespace's volumes use, so set the real
             // name.
             entry.space = name_;
-            entry.joins.owner = owner_;
+            entry.membership.owner = owner_;
             const bool is_routed = views_.is_routed(entry);
             awaits_routes_ = awaits_routes_ || !is_routed;
             return is_routed;
@@ -171,7 +171,7 @@ void HostedNamespace::hear(AgentId agent, const services::DataAnswer& answer) {
   if (!answer.mark.starts_with(head_.volume_name + ".") ||
       std::ranges::none_of(state().services, has_it))
     return;
-  policy_->hear(answer);
+  policy_->on_answer(answer);
   touched_ = true;
   framework_.wake();
 }
@@ -185,7 +185,7 @@ void HostedNamespace::ask_for_paths(AgentId agent, services::PathQuestion questi
 }
 
 void HostedNamespace::hear(AgentId agent, const services::PathAnswer& answer) {
-  policy_->hear(agent, answer);
+  policy_->on_answer(agent, answer);
   framework_.wake();
 }
 
@@ -252,7 +252,7 @@ void HostedNamespace::hear(const ClusterNews& news) {
   tell_agents();
   if (news.owners) list_networks();
   if (news.abilities && views_.has_network()) has_network_news_ = touched_ = true;
-  if ((news.abilities || news.quota_limits) && policy_->review_cluster(!news.abilities))
+  if ((news.abilities || news.quota_limits) && policy_->on_cluster_changed(!news.abilities))
     framework_.wake();
   const auto brought = news.tasks.find(head_.framework_id);
   if (brought == news.tasks.end()) return;
@@ -288,7 +288,7 @@ void HostedNamespace::subscribe() {
     subscription_.note_id(framework_.id());
     update_head();
   }
-  if (!subscription_.next(state(), now())) return;
+  if (!subscription_.should_subscribe(state(), now())) return;
   framework_.start(*policy_, subscription_.info(), subscription_.id());
 }
 

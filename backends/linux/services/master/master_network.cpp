@@ -40,8 +40,9 @@ std::uint64_t word_in_tables(AgentId agent) {
 }
 
 std::string obstacle_in(const services::NetworkReport& report, const AgentInfo& agent) {
-  std::string why = report.obstacle.empty() ? report.failure : report.obstacle;
-  if (why.empty() && services::ip_in(agent.ip.view()) == 0) why = "its agent has no IPv4 address";
+  std::string why = report.problem.empty() ? report.failure : report.problem;
+  if (why.empty() && services::parse_ip(agent.ip.view()) == 0)
+    why = "its agent has no IPv4 address";
   return why.empty() ? "" : "has no private network (" + why + ")";
 }
 
@@ -103,7 +104,7 @@ void MasterNetwork::follow(const NamespaceViews& changed) {
     }
     for (const auto& [service, entry] : before) tables_->remove(entry->key());
   }
-  tables_->keep(kept_);
+  tables_->set_kept_namespaces(kept_);
   if (!std::exchange(follows_, true) && spaces_.empty()) tables_->expect({});
   flush();
 }
@@ -147,7 +148,7 @@ void MasterNetwork::tell(Link link, Process& process) {
   services::NetworkTables::Sender sender{
       .link = link,
       .hostname = process.hostname,
-      .endpoint = {services::ip_in(info.ip.view()),
+      .endpoint = {services::parse_ip(info.ip.view()),
                    static_cast<std::uint16_t>(std::atoi(info.port.str().c_str()))}};
   const std::string obstacle = obstacle_in(process.report, info);
   for (const AgentRecord* const agent : agents) {
@@ -157,12 +158,12 @@ void MasterNetwork::tell(Link link, Process& process) {
     news_.obstacles[id] = obstacle;
   }
   if (sender.endpoint.ip == 0) return;
-  tables_->hear(sender, process.report);
+  tables_->on_report(sender, process.report);
   note_ports(link, process, process.report.used_ports);
 }
 
 void MasterNetwork::drop(Link link, Process& process) {
-  if (tables_) tables_->lose(link, now());
+  if (tables_) tables_->on_disconnected(link, now());
   note_ports(link, process, {});
 }
 

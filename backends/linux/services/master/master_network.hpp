@@ -32,7 +32,7 @@ class MasterNetwork {
   struct Options {
     Reactor& reactor;
     const Master& master;
-    services::NetworkTerms terms;
+    services::NetworkSettings terms;
     // Returns the HOST:PORT of all masters, and of the servers of their store.
     std::function<std::vector<std::string>()> daemons;
   };
@@ -52,7 +52,7 @@ class MasterNetwork {
   // then returns.
   void on_routed(std::function<void()> hurry) { hurry_ = std::move(hurry); }
 
-  [[nodiscard]] const services::NetworkTerms& terms() const { return options_.terms; }
+  [[nodiscard]] const services::NetworkSettings& terms() const { return options_.terms; }
 
  private:
   using Link = services::NetworkTables::Link;

@@ -129,7 +129,7 @@ std::vector<std::string> NamespaceAccess::unagreed_names(const std::string& serv
                                                          const services::Terms& next,
                                                          const services::Terms* present) const {
   const std::optional<accounts::Rights>& rights = parties_.rights;
-  return services::unagreed_names(service, next, present, [&](const std::string& space) {
+  return services::names_pending_consent(service, next, present, [&](const std::string& space) {
     return !rights || rights->role != accounts::Role::Team ||
            accounts::has_name(rights->namespaces, space);
   });

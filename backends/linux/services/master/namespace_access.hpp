@@ -38,7 +38,7 @@ class NamespaceAccess {
   // Removes the sysctls from a Compose project that the caller may not set and that the project can
   // run without.
   void leave_out_ungranted(services::Stack& stack) const;
-  // Returns the value of Terms::unagreed after this caller changes the service's terms from
+  // Returns the value of Terms::pending_consent after this caller changes the service's terms from
   // `present` to `next`. See name_consent.hpp.
   [[nodiscard]] std::vector<std::string> unagreed_names(const std::string& service,
                                                         const services::Terms& next,

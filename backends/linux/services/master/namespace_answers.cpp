@@ -123,11 +123,11 @@ void write_namespace_head(const ShownNamespace& shown, JsonWriter& json) {
   json.close();
 }
 
-void write_placement(const std::string& service, const services::PlacementTerms& terms,
+void write_placement(const std::string& service, const services::PlacementSettings& terms,
                      JsonWriter& json) {
   const auto write_needs = [&](std::string_view key, const std::vector<services::Ability>& all) {
     json.key(key).open_array();
-    for (const services::Ability one : all) json.text(services::traits_of(one).word);
+    for (const services::Ability one : all) json.text(services::traits_of(one).name);
     json.close();
   };
   json.key(service).open_object();
@@ -138,7 +138,7 @@ void write_placement(const std::string& service, const services::PlacementTerms&
   json.key("spread_max").number(terms.spread_max);
   json.key("everywhere").boolean(terms.everywhere);
   json.key("stops_first").boolean(terms.stops_first);
-  json.key("bound").boolean(terms.bound);
+  json.key("bound").boolean(terms.is_bound);
   json.key("mixed_versions").boolean(terms.mixed_versions);
   json.key("fixed_ports").open_array();
   for (const std::uint32_t port : terms.fixed_ports) json.number(port);

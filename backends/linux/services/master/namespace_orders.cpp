@@ -170,7 +170,7 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
   const auto bytes = admit(*head, state, 0);
   if (!bytes) return {Outcome::Refused, bytes.error().message};
   if (asked.check_only) return outcome_of_change(lines);
-  for (services::Service& service : state.services) service.usual_user = head->user;
+  for (services::Service& service : state.services) service.default_user = head->user;
   ChangeOutcome outcome{
       .text = *lines + missing_abilities(asked.change, state, shared_.cluster.abilities()),
       .effects = state.effects};

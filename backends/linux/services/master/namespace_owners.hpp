@@ -36,7 +36,7 @@ struct NamespaceOwners {
     // removed team has left running out of the admins' networks.
     const std::string& last_teams;
   };
-  // Returns the owner of the namespace for services::NetworkEntry::Joins, or nullopt while the
+  // Returns the owner of the namespace for services::NetworkEntry::Membership, or nullopt while the
   // accounts are not loaded.
   [[nodiscard]] std::optional<std::string> owner_of(const Question& asked) const;
 

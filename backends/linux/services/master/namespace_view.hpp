@@ -41,7 +41,7 @@ struct ServiceView {
   // True if the service's current version or its registry logins are stored encrypted.
   bool needs_key = false;
   // The placement requirements of the service. Nullopt if its version is unknown.
-  std::optional<services::PlacementTerms> placement = {};
+  std::optional<services::PlacementSettings> placement = {};
 };
 
 struct UnknownInstance {

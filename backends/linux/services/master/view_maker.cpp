@@ -43,7 +43,7 @@ void ViewMaker::follow(const NetworkFacts& network, const services::State& state
       view.status.conditions.push_back(services::status_of(std::move(one)));
     static const std::vector<services::ConditionStatus> kNone;
     const auto& before = known.view ? known.view->status.conditions : kNone;
-    services::date_conditions(before, wall, view.status.conditions);
+    services::set_condition_times(before, wall, view.status.conditions);
     const bool has_same_parts = known.view && before == view.status.conditions &&
                                 known.view->status.published == view.status.published &&
                                 known.view->places == view.places &&
@@ -54,7 +54,7 @@ void ViewMaker::follow(const NetworkFacts& network, const services::State& state
     const bool stays = known.view && known.view->addresses == view.addresses;
     if (known.view) view.network = known.view->network;
     auto entry = services::network_entry_of(network.space, service);
-    if (entry) entry->joins.owner = network.owner;
+    if (entry) entry->membership.owner = network.owner;
     const bool routes_stay = view.network ? entry == *view.network : !entry;
     if (stays && routes_stay && bytes == known.bytes && has_same_parts) continue;
     if (!routes_stay) {

@@ -133,7 +133,7 @@ class MachineSimulation {
   void elect() {
     lose_leader();
     claims_ = IdentityClaims(kGiveUp);
-    tables_.emplace(services::NetworkTerms(), now_);
+    tables_.emplace(services::NetworkSettings(), now_);
     put_service();
   }
 
@@ -144,7 +144,7 @@ class MachineSimulation {
       if (!one.runs_agent) continue;
       if (one.reaches_leader && !sessions_.contains(one.session)) one.session = 0;
       if (tables_ && one.reaches_leader && !one.knows_removal) connect(one);
-      if (now_.ns % services::PeerLiveness::kRound.ns == 0) probe(one);
+      if (now_.ns % services::PeerLiveness::kProbeInterval.ns == 0) probe(one);
     }
     if (tables_) deliver_tables();
   }
@@ -186,7 +186,7 @@ class MachineSimulation {
     const auto ended = sessions_.extract(session);
     if (!ended) return;
     holders_.erase(ended.mapped().agent);
-    tables_->lose(session, now_);
+    tables_->on_disconnected(session, now_);
   }
 
   void end_stale_sessions() {
@@ -242,10 +242,10 @@ class MachineSimulation {
 
   void report(const Computer& one) {
     const services::PeerLiveness::Agents& silent = one.liveness.silent();
-    tables_->hear({one.session, std::to_string(one.agent), {one.ip, 5'051}, {one.agent}},
-                  {.applied = one.table.revision(),
-                   .router = one.table.own_router(),
-                   .silent = {silent.begin(), silent.end()}});
+    tables_->on_report({one.session, std::to_string(one.agent), {one.ip, 5'051}, {one.agent}},
+                       {.applied = one.table.revision(),
+                        .router = one.table.own_router(),
+                        .silent = {silent.begin(), silent.end()}});
   }
 
   void probe(Computer& one) const {

@@ -11,7 +11,7 @@
 namespace meseta {
 
 Result<void> plan_private_network(const ContainerConfig& container, ContainerPlan& plan) {
-  if (!plan.network.folder.empty() || services::ip_in(container.wants.private_address) == 0)
+  if (!plan.network.folder.empty() || services::parse_ip(container.wants.private_address) == 0)
     return refuse("expected an address in the private network, and no other network");
   plan.network.folder = NetworkFolder::of(container.id).path();
   plan.network.private_address = container.wants.private_address;

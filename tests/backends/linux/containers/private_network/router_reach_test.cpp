@@ -20,9 +20,10 @@ using Texts = std::vector<std::string>;
 bool has(const Texts& all, const std::string& one) { return std::ranges::count(all, one) > 0; }
 
 std::vector<JoinedNetwork> networks_in(const NetworkEntry& entry) {
-  if (!entry.joins.networks.empty()) return entry.joins.networks;
-  return {{entry.space + "_default"},
-          {(entry.joins.project.empty() ? entry.space : entry.joins.project) + "_default"}};
+  if (!entry.membership.networks.empty()) return entry.membership.networks;
+  return {
+      {entry.space + "_default"},
+      {(entry.membership.project.empty() ? entry.space : entry.membership.project) + "_default"}};
 }
 
 bool is_closed_in(const NetworkEntry& entry) {
@@ -31,7 +32,7 @@ bool is_closed_in(const NetworkEntry& entry) {
 
 bool is_of_project(const JoinedNetwork& network, const NetworkEntry& entry) {
   const std::string prefix = network.name.substr(0, network.name.find('_'));
-  return !network.external && (prefix == entry.space || prefix == entry.joins.project);
+  return !network.external && (prefix == entry.space || prefix == entry.membership.project);
 }
 
 // The networks of `to` that it shares with `from`.
@@ -39,7 +40,7 @@ std::vector<JoinedNetwork> shared_networks(const NetworkEntry& from, const Netwo
   std::vector<JoinedNetwork> shared;
   for (const JoinedNetwork& a : networks_in(from)) {
     for (const JoinedNetwork& b : networks_in(to)) {
-      const bool by_owner = from.joins.owner && from.joins.owner == to.joins.owner &&
+      const bool by_owner = from.membership.owner && from.membership.owner == to.membership.owner &&
                             !(is_of_project(a, from) && is_of_project(b, to));
       const bool by_agreement = has(a.shared_with, to.space) && has(b.shared_with, from.space);
       if (a.name == b.name && (from.space == to.space || by_owner || by_agreement))
@@ -126,13 +127,14 @@ NetworkEntry any_entry(const std::map<std::string, std::optional<std::string>>& 
                      .address = ip,
                      .allowed = *rc::gen::inRange(0, 4) == 0 ? some_of(spaces) : Texts(),
                      .members = {{ip + 1, 1, true}}};
-  entry.joins = {owners.at(entry.space), *rc::gen::element<std::string>("", "a", "p")};
+  entry.membership = {owners.at(entry.space), *rc::gen::element<std::string>("", "a", "p")};
   std::set<std::string> aliases;
   for (const std::string& name : some_of({"edge", "a_default", "p_default", "p_back"})) {
-    entry.joins.networks.push_back({name, *rc::gen::arbitrary<bool>(), *rc::gen::arbitrary<bool>(),
-                                    some_of({"DB", "www", "x.org"}), some_of(spaces)});
-    aliases.insert(entry.joins.networks.back().aliases.begin(),
-                   entry.joins.networks.back().aliases.end());
+    entry.membership.networks.push_back({name, *rc::gen::arbitrary<bool>(),
+                                         *rc::gen::arbitrary<bool>(),
+                                         some_of({"DB", "www", "x.org"}), some_of(spaces)});
+    aliases.insert(entry.membership.networks.back().aliases.begin(),
+                   entry.membership.networks.back().aliases.end());
   }
   entry.aliases.assign(aliases.begin(), aliases.end());
   return entry;
@@ -157,13 +159,13 @@ bool obviously_has_name(const Entries& all, const NetworkEntry& from, const Netw
   if (to.space == from.space && name == to.service) return obviously_reaches(from, to);
   if (!has(names_in_shared_networks(from, to), name)) return false;
   if (to.space == from.space) return true;
-  const bool is_trusted = to.joins.owner && to.joins.owner == from.joins.owner;
+  const bool is_trusted = to.membership.owner && to.membership.owner == from.membership.owner;
   if (!is_trusted && name == "x.org") return false;
   return std::ranges::none_of(all, [&](const auto& keyed) {
     const NetworkEntry& other = keyed.second;
     if (other.space == from.space)
       return has_in_any_case({other.service}, name) || has_in_any_case(other.aliases, name);
-    return !is_trusted && other.joins.owner != to.joins.owner &&
+    return !is_trusted && other.membership.owner != to.membership.owner &&
            has_in_any_case(names_in_shared_networks(from, other), name);
   });
 }
@@ -190,7 +192,8 @@ RC_GTEST_PROP(RouterReach, RulesAndNamesFollowTheObviousRuleAfterEachUpdate, ())
   }
   RouterTable table;
   RouterTable::Change first;
-  table.apply({.whole = true, .receiver = {1, 5051}, .peers = {{{1, 5051}, {1}, 1}}}, first);
+  table.apply({.is_full_table = true, .receiver = {1, 5051}, .peers = {{{1, 5051}, {1}, 1}}},
+              first);
   Kernel kernel;
   kernel.load(table.whole_script());
   Entries all;
@@ -240,11 +243,11 @@ TEST(VisibleNames, ANameThatNeedsConsentHidesNoHostUntilTheReaderCallsItsNamespa
                          .service = "pay",
                          .address = 1,
                          .allowed = {"blog"},
-                         .joins = {.unagreed = {"blog/pay"}}};
+                         .membership = {.pending_consent = {"blog/pay"}}};
   NetworkEntry reader{.space = "blog", .service = "job"};
   const std::vector<const NetworkEntry*> all{&pay};
   EXPECT_EQ(visible_names(reader, all), Texts());
-  reader.joins.calls = {"internal"};
+  reader.membership.accepted_namespaces = {"internal"};
   EXPECT_EQ(visible_names(reader, all), Texts{"0.0.0.1 pay.internal"});
 }
 

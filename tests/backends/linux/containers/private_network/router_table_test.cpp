@@ -22,7 +22,7 @@ services::NetworkEntry network_entry(const std::string& space, std::uint32_t num
 RouterTable router_table_with(std::vector<services::NetworkEntry> entries) {
   RouterTable table;
   RouterTable::Change change;
-  table.apply({.whole = true,
+  table.apply({.is_full_table = true,
                .receiver = {1, 5051},
                .entries = std::move(entries),
                .peers = {{{1, 5051}, {1}, 0x0adf0001}, {{2, 5051}, {2}, 0x0adf0002}}},
@@ -101,7 +101,8 @@ TEST(RouterTableTest, TheRulesGrowLinearlyWithTheNamespacesInOneNetwork) {
     std::vector<services::NetworkEntry> entries;
     for (std::uint32_t i = 0; i < count; ++i) {
       entries.push_back(network_entry("n" + std::to_string(i), i));
-      entries.back().joins = {.owner = "ann", .networks = {{.name = "edge", .external = true}}};
+      entries.back().membership = {.owner = "ann",
+                                   .networks = {{.name = "edge", .external = true}}};
     }
     return router_table_with(entries).whole_script().size();
   };
@@ -111,7 +112,7 @@ TEST(RouterTableTest, TheRulesGrowLinearlyWithTheNamespacesInOneNetwork) {
 TEST(RouterTableTest, ReleasesWithAndWithoutNetworksReadEachOthersUpdates) {
   services::NetworkEntry entry = network_entry("shop", 0);
   const services::NetworkUpdate plain{.entries = {entry}};
-  entry.joins = {"ann", "shop", {{"back", true, false, {"db"}, {"blog"}}}};
+  entry.membership = {"ann", "shop", {{"back", true, false, {"db"}, {"blog"}}}};
   const std::string bytes = to_bytes(services::NetworkUpdate{.entries = {entry}});
   std::string earlier;
   Encoder(earlier, services::kNetworkEncoding).encode(plain);
@@ -122,7 +123,7 @@ TEST(RouterTableTest, ReleasesWithAndWithoutNetworksReadEachOthersUpdates) {
   EXPECT_TRUE(entries_in(earlier) == plain.entries);
   EXPECT_TRUE(entries_in(bytes + "later fields") == std::vector{entry});
   EXPECT_FALSE(services::read_network_update(bytes.substr(0, earlier.size() + 1)));
-  entry.joins.networks[0].name = "back/open";
+  entry.membership.networks[0].name = "back/open";
   EXPECT_FALSE(
       services::read_network_update(to_bytes(services::NetworkUpdate{.entries = {entry}})));
 }
@@ -130,7 +131,7 @@ TEST(RouterTableTest, ReleasesWithAndWithoutNetworksReadEachOthersUpdates) {
 TEST(RouterTableTest, ANewLeaderRemovesNeitherAbsentAgentsNorNamespacesThatItCannotRead) {
   RouterTable table = router_table_with({network_entry("shop", 0), network_entry("blog", 1)});
   RouterTable::Change change;
-  table.apply({.whole = true, .receiver = {1, 5051}, .kept = {"shop"}}, change);
+  table.apply({.is_full_table = true, .receiver = {1, 5051}, .kept_namespaces = {"shop"}}, change);
   EXPECT_TRUE(table.names_for(kFirstPrivateIp + 5).empty());
   EXPECT_EQ(table.peers().at({2, 5051}).addresses, (std::set<Ip>{kFirstPrivateIp + 2, 0x0adf0002}));
   RouterTable restarted;

@@ -11,7 +11,7 @@ std::string udp_flow(const std::string& to, int port, const std::string& receive
 }
 
 TEST(UdpFlows, OnlyFlowsToTheMachineThatDisagreeWithItsPortsAreMisled) {
-  const Ip own = services::ip_in("192.0.2.1");
+  const Ip own = services::parse_ip("192.0.2.1");
   Router::Ports ports;
   for (const int port : {514, 515, 516})
     ports.open.insert(
@@ -21,7 +21,7 @@ TEST(UdpFlows, OnlyFlowsToTheMachineThatDisagreeWithItsPortsAreMisled) {
                               udp_flow("192.0.2.7", 516, "192.0.2.7") +   // It is for another host.
                               udp_flow("192.0.2.1", 517, "10.208.0.3") +  // Its port has closed.
                               udp_flow("192.0.2.1", 518, "172.17.0.2");   // Docker has its port.
-  EXPECT_EQ(misled_flows(listing, {own}, ports, services::ip_in("10.208.0.3")),
+  EXPECT_EQ(misled_flows(listing, {own}, ports, services::parse_ip("10.208.0.3")),
             (std::set<Endpoint>{{own, 514}, {own, 517}}));
 }
 
