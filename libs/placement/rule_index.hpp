@@ -61,11 +61,11 @@ struct Layout {
   struct Class {
     // The description that the agents of the class share. Its hostname is not used.
     AgentInfo info;
-    AgentTerms terms;
+    AgentProperties terms;
   };
   struct Agent {
     std::string name;
-    std::uint32_t of_class = 0;
+    std::uint32_t class_index = 0;
   };
 
   std::vector<Class> classes;
@@ -96,8 +96,8 @@ class RuleIndex {
                                                        std::uint32_t agent) const;
   // Works like violation(), but checks only the rules Taint, Constraint and Volume, whose results
   // never change.
-  [[nodiscard]] std::optional<RuleViolation> lasting_violation(std::uint32_t kind,
-                                                               std::uint32_t agent) const;
+  [[nodiscard]] std::optional<RuleViolation> static_violation(std::uint32_t kind,
+                                                              std::uint32_t agent) const;
   // Works like violation(), but checks only the rules that depend on which other tasks run: host
   // ports, anti-affinity, spread and affinity.
   [[nodiscard]] std::optional<RuleViolation> violation_by_tasks(std::uint32_t kind,
@@ -108,14 +108,14 @@ class RuleIndex {
   [[nodiscard]] bool holds_for_class(std::uint32_t kind, std::optional<RuleViolation> answer) const;
   // Returns an upper bound for the number of tasks of this kind on the agent, regardless of which
   // other tasks run. The bound assumes that the agent keeps its current standing.
-  [[nodiscard]] std::uint32_t most(std::uint32_t kind, std::uint32_t agent) const;
+  [[nodiscard]] std::uint32_t tasks_max(std::uint32_t kind, std::uint32_t agent) const;
   // Describes a violation, as in `taint gpu=true:NoSchedule`. `kind` and `agent` must be the
   // arguments for which the violation was returned.
   [[nodiscard]] std::string explain(RuleViolation violation, std::uint32_t kind,
                                     std::uint32_t agent) const;
 
   // Returns a number that is equal for kinds with the same constraints, tolerations and volumes,
-  // and so with the same results of lasting_violation(). The numbers are consecutive, starting at
+  // and so with the same results of static_violation(). The numbers are consecutive, starting at
   // 0.
   [[nodiscard]] std::uint32_t filter_of(std::uint32_t kind) const;
   // Returns true if an affinity, anti-affinity or spread rule of this kind counts tasks of the same
@@ -139,8 +139,8 @@ class RuleIndex {
  private:
   void count(std::uint32_t kind, std::uint32_t agent, int change);
   void count_agent(std::uint32_t agent, int change);
-  [[nodiscard]] bool counts(std::uint32_t scope, std::uint32_t agent) const;
-  [[nodiscard]] std::uint32_t beside(std::uint32_t tally, std::uint32_t agent) const;
+  [[nodiscard]] bool is_in_scope(std::uint32_t scope, std::uint32_t agent) const;
+  [[nodiscard]] std::uint32_t tasks_in_place(std::uint32_t tally, std::uint32_t agent) const;
   [[nodiscard]] std::optional<RuleViolation> port_violation(std::uint32_t kind,
                                                             std::uint32_t agent) const;
   [[nodiscard]] std::optional<RuleViolation> spread_violation(std::uint32_t kind,
@@ -153,7 +153,7 @@ class RuleIndex {
   // For each agent, the kind of each task that runs on it.
   std::vector<std::vector<std::uint32_t>> tasks_;
   // For each agent, the kind of each of its tasks that uses host ports.
-  std::vector<std::vector<std::uint32_t>> listeners_;
+  std::vector<std::vector<std::uint32_t>> port_users_;
   // For each of RuleTables::tallies, the number of tasks in each place.
   std::vector<SpreadCounts> tallies_;
   // For each of RuleTables::scopes, the number of agents in each place.

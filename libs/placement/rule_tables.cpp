@@ -59,12 +59,12 @@ RuleTables::RuleTables(Layout of, std::shared_ptr<TextMatchers> matchers)
 
 const RuleTables::Column& RuleTables::column(const std::string& name) {
   const auto [found, added] = columns_.try_emplace(name);
-  Column& made = found->second;
-  if (!added) return made;
+  Column& new_column = found->second;
+  if (!added) return new_column;
   std::map<std::string, std::uint32_t> numbers;
   const auto place_of = [&](const std::string& value) {
-    const auto [number, fresh] = numbers.try_emplace(value, size_of(made.values));
-    if (fresh) made.values.push_back(value);
+    const auto [number, fresh] = numbers.try_emplace(value, size_of(new_column.values));
+    if (fresh) new_column.values.push_back(value);
     return number->second;
   };
   // The place of each class. No value means that each agent's own name is its place.
@@ -73,17 +73,17 @@ const RuleTables::Column& RuleTables::column(const std::string& name) {
     const std::string* const label = label_of(agents.terms.labels, name);
     const auto value = label != nullptr ? *label : property_of(agents.info, name);
     if (label != nullptr ? *label == kOwnName : name == "hostname") {
-      made.by_name = true;
+      new_column.by_name = true;
       of_class.emplace_back();
     } else {
       of_class.emplace_back(value ? place_of(*value) : kAbsent);
     }
   }
   for (const Layout::Agent& agent : layout.agents) {
-    const std::optional<std::uint32_t> place = of_class[agent.of_class];
-    made.places.push_back(place ? *place : place_of(agent.name));
+    const std::optional<std::uint32_t> place = of_class[agent.class_index];
+    new_column.places.push_back(place ? *place : place_of(agent.name));
   }
-  return made;
+  return new_column;
 }
 
 const std::string* RuleTables::property(std::uint32_t agent, const std::string& name) {
@@ -111,23 +111,24 @@ void RuleTables::add_filter(std::uint32_t kind) {
 
 void RuleTables::add_tallies(std::uint32_t kind) {
   const Rules& rules = layout.kinds[kind];
-  Kind& made = kinds[kind];
+  Kind& derived = kinds[kind];
   Selector all;
   for (const Neighbours& one : rules.affinity)
     all.insert(all.end(), one.tasks.begin(), one.tasks.end());
   for (const Neighbours& one : rules.affinity)
-    made.affinity.push_back(tally_of(all, one.per, kAbsent));
+    derived.affinity.push_back(tally_of(all, one.per, kAbsent));
   for (const SpreadRule& one : rules.spread) {
-    made.spread.push_back(tally_of(one.tasks, one.per, scope_of(kind, one)));
+    derived.spread.push_back(tally_of(one.tasks, one.per, scope_of(kind, one)));
   }
   for (const Neighbours& one : rules.anti_affinity) {
-    made.anti_affinity.push_back(tally_of(one.tasks, one.per, kAbsent));
-    const auto [tally, added] = shunning_.try_emplace(made.anti_affinity.back(), size_of(tallies));
-    made.member_of.push_back(tally->second);
+    derived.anti_affinity.push_back(tally_of(one.tasks, one.per, kAbsent));
+    const auto [tally, added] =
+        repelling_tallies_.try_emplace(derived.anti_affinity.back(), size_of(tallies));
+    derived.member_of.push_back(tally->second);
     if (!added) continue;
-    tallies.push_back({.per = &column(one.per), .shun = &one});
+    tallies.push_back({.per = &column(one.per), .anti_affinity = &one});
     for (const std::uint32_t other : kinds_of(one.tasks))
-      kinds[other].shunned_by.push_back(tally->second);
+      kinds[other].repelled_by.push_back(tally->second);
   }
 }
 
@@ -143,19 +144,19 @@ std::uint32_t RuleTables::scope_of(std::uint32_t kind, const SpreadRule& rule) {
   for (const SpreadRule& one : rules.spread) key += key_of(one.per);
   const auto [number, added] = scope_numbers_.try_emplace(key, size_of(scopes));
   if (!added) return number->second;
-  Scope made{&column(rule.per), {}, !rule.honors_taints || kinds[kind].tolerates_cordon};
+  Scope scope{&column(rule.per), {}, !rule.honors_taints || kinds[kind].tolerates_cordon};
   bool counts = false;
   for (std::uint32_t agent = 0; agent < layout.agents.size(); ++agent) {
     if (by_name || agent == 0 ||
-        layout.agents[agent].of_class != layout.agents[agent - 1].of_class) {
+        layout.agents[agent].class_index != layout.agents[agent - 1].class_index) {
       const auto has = [&](const SpreadRule& one) { return property(agent, one.per) != nullptr; };
       counts = std::all_of(rules.spread.begin(), rules.spread.end(), has) &&
                !(rule.honors_constraints && constraint_violation(rules, agent)) &&
                !(rule.honors_taints && taint_violation(rules, agent));
     }
-    made.agents.push_back(counts);
+    scope.agents.push_back(counts);
   }
-  scopes.push_back(std::move(made));
+  scopes.push_back(std::move(scope));
   return number->second;
 }
 
@@ -214,7 +215,7 @@ bool RuleTables::meets_any(const std::vector<Selector>& alternatives, std::uint3
 
 std::optional<RuleViolation> RuleTables::taint_violation(const Rules& rules,
                                                          std::uint32_t agent) const {
-  const std::vector<Taint>& taints = layout.classes[layout.agents[agent].of_class].terms.taints;
+  const std::vector<Taint>& taints = layout.classes[layout.agents[agent].class_index].terms.taints;
   for (std::uint32_t i = 0; i < taints.size(); ++i) {
     if (taints[i].effect != Effect::PreferNoSchedule && !tolerates(rules, taints[i]))
       return RuleViolation{Rule::Taint, i};
@@ -235,7 +236,8 @@ std::optional<RuleViolation> RuleTables::constraint_violation(const Rules& rules
   return RuleViolation{Rule::Constraint, size_of(rules.constraints)};
 }
 
-std::optional<RuleViolation> RuleTables::look(const Rules& rules, std::uint32_t agent) {
+std::optional<RuleViolation> RuleTables::find_static_violation(const Rules& rules,
+                                                               std::uint32_t agent) {
   if (const auto violation = taint_violation(rules, agent)) return violation;
   if (const auto violation = constraint_violation(rules, agent)) return violation;
   for (std::uint32_t i = 0; i < rules.volumes.size(); ++i) {
@@ -244,14 +246,13 @@ std::optional<RuleViolation> RuleTables::look(const Rules& rules, std::uint32_t 
   return std::nullopt;
 }
 
-std::optional<RuleViolation> RuleTables::lasting_violation(std::uint32_t kind,
-                                                           std::uint32_t agent) {
+std::optional<RuleViolation> RuleTables::static_violation(std::uint32_t kind, std::uint32_t agent) {
   Filter& filter = filters_[kinds[kind].filter];
-  if (filter.by_name) return look(layout.kinds[kind], agent);
+  if (filter.by_name) return find_static_violation(layout.kinds[kind], agent);
   if (filter.known.empty()) filter.known.resize(layout.classes.size());
-  std::uint16_t& known = filter.known[layout.agents[agent].of_class];
+  std::uint16_t& known = filter.known[layout.agents[agent].class_index];
   if (known == 0) {
-    const std::optional<RuleViolation> answer = look(layout.kinds[kind], agent);
+    const std::optional<RuleViolation> answer = find_static_violation(layout.kinds[kind], agent);
     const auto same = std::find(filter.answers.begin(), filter.answers.end(), answer);
     known = static_cast<std::uint16_t>(same - filter.answers.begin() + 1);
     if (same == filter.answers.end()) filter.answers.push_back(answer);

@@ -43,7 +43,7 @@ class RuleTables {
     std::uint32_t scope = kAbsent;
     // If set, the counter counts the tasks that have this anti-affinity rule, instead of the tasks
     // that a selector matches.
-    const Neighbours* shun = nullptr;
+    const Neighbours* anti_affinity = nullptr;
   };
   // The derived data for one kind of task. All lists hold indexes into `tallies`. `affinity`,
   // `anti_affinity` and `spread` have one element for each rule in the list of the same name in
@@ -53,7 +53,7 @@ class RuleTables {
     bool tolerates_cordon = false;
     // The tallies that count tasks of this kind, in increasing order.
     std::vector<std::uint32_t> member_of;
-    std::vector<std::uint32_t> shunned_by;
+    std::vector<std::uint32_t> repelled_by;
     std::vector<std::uint32_t> affinity;
     std::vector<std::uint32_t> anti_affinity;
     std::vector<std::uint32_t> spread;
@@ -65,8 +65,8 @@ class RuleTables {
 
   [[nodiscard]] const Column& column(const std::string& name);
   [[nodiscard]] const std::string* property(std::uint32_t agent, const std::string& name);
-  [[nodiscard]] std::optional<RuleViolation> lasting_violation(std::uint32_t kind,
-                                                               std::uint32_t agent);
+  [[nodiscard]] std::optional<RuleViolation> static_violation(std::uint32_t kind,
+                                                              std::uint32_t agent);
   [[nodiscard]] std::vector<std::uint32_t> kinds_of(const Selector& selector);
   [[nodiscard]] bool meets(const Selector& selector, std::uint32_t agent);
   [[nodiscard]] std::optional<RuleViolation> constraint_violation(const Rules& rules,
@@ -94,7 +94,8 @@ class RuleTables {
   [[nodiscard]] bool meets_any(const std::vector<Selector>& alternatives, std::uint32_t agent);
   [[nodiscard]] std::optional<RuleViolation> taint_violation(const Rules& rules,
                                                              std::uint32_t agent) const;
-  [[nodiscard]] std::optional<RuleViolation> look(const Rules& rules, std::uint32_t agent);
+  [[nodiscard]] std::optional<RuleViolation> find_static_violation(const Rules& rules,
+                                                                   std::uint32_t agent);
 
   Matcher matcher_;
   std::map<std::string, Column> columns_;
@@ -107,7 +108,7 @@ class RuleTables {
   std::map<std::string, std::uint32_t> tally_numbers_;
   // Maps the tally of the tasks that an anti-affinity rule selects to the tally of the tasks that
   // have this rule.
-  std::map<std::uint32_t, std::uint32_t> shunning_;
+  std::map<std::uint32_t, std::uint32_t> repelling_tallies_;
 };
 
 }  // namespace meseta::placement

@@ -66,37 +66,37 @@ Result<Condition> parse_condition(std::string_view text, TextMatchers& matchers)
   const bool absent = text.starts_with('!');
   if (absent) text.remove_prefix(1);
   const std::size_t end = std::min(text.find_first_of(" =!~<>"), text.size());
-  Condition made{.property = std::string(text.substr(0, end)), .negated = absent};
+  Condition condition{.property = std::string(text.substr(0, end)), .negated = absent};
   const std::string_view rest = without_blanks(text.substr(end));
-  if (made.property.empty() || (absent && !rest.empty())) return refuse(kExpected);
-  if (rest.empty()) return made;
+  if (condition.property.empty() || (absent && !rest.empty())) return refuse(kExpected);
+  if (rest.empty()) return condition;
   const auto* const comparison =
       std::find_if(kComparisons.begin(), kComparisons.end(),
                    [&](const Comparison& one) { return rest.starts_with(one.sign); });
   if (comparison == kComparisons.end() || rest == comparison->sign) return refuse(kExpected);
-  made.kind = comparison->kind;
-  made.negated = comparison->negated;
-  made.text = bare_value(rest.substr(comparison->sign.size()));
-  if (made.kind == Condition::Kind::Matches) {
-    TRY(matchers.compile(made.text));
-  } else if (made.kind == Condition::Kind::In) {
-    const auto values = parse_values(made.text);
+  condition.kind = comparison->kind;
+  condition.negated = comparison->negated;
+  condition.text = bare_value(rest.substr(comparison->sign.size()));
+  if (condition.kind == Condition::Kind::Matches) {
+    TRY(matchers.compile(condition.text));
+  } else if (condition.kind == Condition::Kind::In) {
+    const auto values = parse_values(condition.text);
     TRY(values);
-    made.text = *values;
-  } else if (made.kind != Condition::Kind::Equals && !integer_of(made.text)) {
+    condition.text = *values;
+  } else if (condition.kind != Condition::Kind::Equals && !integer_of(condition.text)) {
     return refuse("expected an integer after < or >, as in 'cores > 4'");
   }
-  return made;
+  return condition;
 }
 
 Result<Toleration> parse_toleration(std::string_view text) {
-  Toleration made;
+  Toleration toleration;
   text = without_blanks(text);
   if (const std::size_t colon = text.find(':'); colon != std::string_view::npos) {
     const auto* const effect = std::find(kEffects.begin(), kEffects.end(), text.substr(colon));
     if (effect == kEffects.end())
       return refuse("expected NoSchedule, NoExecute or PreferNoSchedule after the colon");
-    made.effect = static_cast<Effect>(effect - kEffects.begin());
+    toleration.effect = static_cast<Effect>(effect - kEffects.begin());
     text = text.substr(0, colon);
   }
   const std::size_t sign = text.find('=');
@@ -104,9 +104,9 @@ Result<Toleration> parse_toleration(std::string_view text) {
       sign != text.rfind('=')) {
     return refuse("expected KEY or KEY=VALUE without spaces, as in 'gpu=true'");
   }
-  if (sign != std::string_view::npos) made.value = text.substr(sign + 1);
-  if (text.substr(0, sign) != "*") made.key = text.substr(0, sign);
-  return made;
+  if (sign != std::string_view::npos) toleration.value = text.substr(sign + 1);
+  if (text.substr(0, sign) != "*") toleration.key = text.substr(0, sign);
+  return toleration;
 }
 
 Result<Taint> parse_taint(std::string_view text) {
@@ -117,23 +117,24 @@ Result<Taint> parse_taint(std::string_view text) {
 }
 
 Result<HostPort> parse_host_port(std::string_view text) {
-  HostPort made;
+  HostPort host_port;
   if (const std::size_t slash = text.find('/'); slash != std::string_view::npos) {
-    made.protocol = text.substr(slash + 1);
-    for (char& letter : made.protocol) letter = static_cast<char>(letter | ('a' - 'A'));
+    host_port.protocol = text.substr(slash + 1);
+    for (char& letter : host_port.protocol) letter = static_cast<char>(letter | ('a' - 'A'));
     text = text.substr(0, slash);
   }
   if (const std::size_t colon = text.rfind(':'); colon != std::string_view::npos) {
-    if (text.substr(0, colon) != "0.0.0.0") made.address = text.substr(0, colon);
+    if (text.substr(0, colon) != "0.0.0.0") host_port.address = text.substr(0, colon);
     text.remove_prefix(colon + 1);
   }
   const std::int64_t number = integer_of(text).value_or(0);
-  const bool known = made.protocol == "tcp" || made.protocol == "udp" || made.protocol == "sctp";
-  if (number < 1 || number > UINT16_MAX || !known || integer_of(made.address)) {
+  const bool known =
+      host_port.protocol == "tcp" || host_port.protocol == "udp" || host_port.protocol == "sctp";
+  if (number < 1 || number > UINT16_MAX || !known || integer_of(host_port.address)) {
     return refuse("expected a port from 1 to 65535, as in '80', '53/udp' or '10.0.0.1:80'");
   }
-  made.number = static_cast<std::uint32_t>(number);
-  return made;
+  host_port.number = static_cast<std::uint32_t>(number);
+  return host_port;
 }
 
 std::string to_string(const Condition& condition) {

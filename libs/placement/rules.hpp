@@ -73,7 +73,7 @@ struct Toleration {
 
 // The properties of an agent that placement rules use, in addition to the agent's name, attributes
 // and domain.
-struct AgentTerms {
+struct AgentProperties {
   // The agent's labels. A label takes precedence over an attribute or another property with the
   // same name.
   std::vector<Label> labels;
@@ -81,7 +81,7 @@ struct AgentTerms {
   std::optional<std::uint32_t> tasks_max;
   bool cordoned = false;
 
-  friend bool operator==(const AgentTerms&, const AgentTerms&) = default;
+  friend bool operator==(const AgentProperties&, const AgentProperties&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("labels", self.labels);
@@ -265,14 +265,14 @@ struct Rules {
 struct Budget {
   std::string name;
   Selector tasks;
-  std::uint32_t away_max = 0;
+  std::uint32_t unavailable_max = 0;
 
   friend bool operator==(const Budget&, const Budget&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("name", self.name);
     v("tasks", self.tasks);
-    v("away_max", self.away_max);
+    v("away_max", self.unavailable_max);
   }
 };
 

@@ -29,20 +29,20 @@ class SpreadCounts {
     fewest_ = std::min(fewest_, members);
   }
 
-  [[nodiscard]] std::uint32_t in(std::uint32_t place) const {
+  [[nodiscard]] std::uint32_t members_in(std::uint32_t place) const {
     const std::uint32_t* const members = members_.find(place);
     return members == nullptr ? 0 : *members;
   }
   // Returns the number of places that have at least one member.
   [[nodiscard]] std::size_t places() const { return members_.size(); }
 
-  struct Newcomer {
+  struct NewTask {
     std::uint32_t place = 0;
     std::size_t places = 0;  // The number of all places, including the empty ones.
     bool counts = true;      // True if the new task is itself one of the counted tasks.
   };
-  [[nodiscard]] bool allows(const SpreadRule& rule, Newcomer task) const {
-    const std::uint64_t then = in(task.place) + (task.counts ? 1U : 0U);
+  [[nodiscard]] bool allows(const SpreadRule& rule, NewTask task) const {
+    const std::uint64_t then = members_in(task.place) + (task.counts ? 1U : 0U);
     if (rule.tasks_max > 0 && then > rule.tasks_max) return false;
     if (rule.skew_max == 0 || then <= rule.skew_max) return true;
     if (places() < task.places || task.places < rule.places_min) return false;

@@ -31,14 +31,14 @@ std::string_view name_of(Rule rule) {
 std::string RuleIndex::explain(RuleViolation violation, std::uint32_t kind,
                                std::uint32_t agent) const {
   const Rules& rules = layout().kinds[kind];
-  const AgentTerms& terms = layout().classes[layout().agents[agent].of_class].terms;
+  const AgentProperties& properties = layout().classes[layout().agents[agent].class_index].terms;
   const auto neighbours = [](const Neighbours& one) { return describe_tasks(one.tasks, one.per); };
   switch (violation.rule) {
     case Rule::Gone:
     case Rule::Cordoned:
       break;
     case Rule::Taint:
-      return "taint " + to_string(terms.taints[violation.item]);
+      return "taint " + to_string(properties.taints[violation.item]);
     case Rule::Constraint:
       return "constraint " + (violation.item < rules.constraints.size()
                                   ? to_string(rules.constraints[violation.item])
@@ -46,14 +46,15 @@ std::string RuleIndex::explain(RuleViolation violation, std::uint32_t kind,
     case Rule::Volume:
       return "the volume requires " + describe_any(rules.volumes[violation.item].any_of);
     case Rule::TasksMax:
-      return "at most " + std::to_string(terms.tasks_max.value_or(0)) + " tasks on the agent";
+      return "at most " + std::to_string(properties.tasks_max.value_or(0)) + " tasks on the agent";
     case Rule::HostPort:
       return "host port " + to_string(rules.host_ports[violation.item]);
     case Rule::AntiAffinity:
       return "anti-affinity to " + neighbours(rules.anti_affinity[violation.item]);
     case Rule::OthersAntiAffinity:
       return "another task's anti-affinity to " +
-             neighbours(*tables_->tallies[tables_->kinds[kind].shunned_by[violation.item]].shun);
+             neighbours(
+                 *tables_->tallies[tables_->kinds[kind].repelled_by[violation.item]].anti_affinity);
     case Rule::Spread:
       return "spread of " +
              describe_tasks(rules.spread[violation.item].tasks, rules.spread[violation.item].per);

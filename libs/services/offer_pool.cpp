@@ -80,11 +80,11 @@ struct OfferPool::Candidate {
             .failing = failing,
             .has_maintenance = has_maintenance,
             .not_kept = !kept,
-            .in_place = counts.places.staying.in(in_place),
+            .in_place = counts.places.staying.members_in(in_place),
             .untried = untried,
             .unmet = unmet,
-            .on_host = counts.hosts.staying.in(on_host),
-            .all_on_host = counts.hosts.all.in(on_host),
+            .on_host = counts.hosts.staying.members_in(on_host),
+            .all_on_host = counts.hosts.all.members_in(on_host),
             .fullness = fullness,
             .candidate = number};
   }
@@ -311,7 +311,8 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     one.failing = failing_.contains(offer.agent);
     one.kept = !keeper.empty();
     one.unmet = fitness.unmet_needs(offer.agent);
-    one.untried = !service.suspects.failures.empty() && counts.hosts.all.in(one.on_host) == 0;
+    one.untried =
+        !service.suspects.failures.empty() && counts.hosts.all.members_in(one.on_host) == 0;
     if (!one.limited || !starts_on(service, offer.agent)) found.push_back(std::move(one));
   }
   if (!task.data.empty()) set_fullness(found, task.data.megabytes);
@@ -360,9 +361,10 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     const bool avoids = best->limited || (best->failures > 0 && offer.shape.empty());
     // A new volume always waits for more offers, because a volume from an earlier state may be in
     // an offer that has not arrived yet.
-    const bool compares =
-        !disk.empty() || avoids || (!best->kept && fitness.has_better_agent(offer.agent)) ||
-        (!task.spread.empty() && !best->kept && counts.places.staying.in(best->in_place) > 0);
+    const bool compares = !disk.empty() || avoids ||
+                          (!best->kept && fitness.has_better_agent(offer.agent)) ||
+                          (!task.spread.empty() && !best->kept &&
+                           counts.places.staying.members_in(best->in_place) > 0);
     if (place_is_full) {
       note_unfit_reason(
           service, best->place,

@@ -59,8 +59,8 @@ std::size_t unpacked_size(const std::string& bytes) {
 // A file format that is recognized only to give a helpful error message.
 struct OtherFormat {
   std::size_t offset;
-  std::string_view mark;
-  const char* is;
+  std::string_view magic;
+  const char* description;
   const char* expected;
 };
 
@@ -74,25 +74,26 @@ constexpr OtherFormat kOtherFormats[] = {
     {257, "ustar", "a tar archive", "the file in it"},
 };
 
-Result<std::string> checked(std::string text) {
+Result<std::string> refuse_other_formats(std::string text) {
   for (const OtherFormat& format : kOtherFormats) {
     if (text.size() < format.offset ||
-        !std::string_view(text).substr(format.offset).starts_with(format.mark)) {
+        !std::string_view(text).substr(format.offset).starts_with(format.magic)) {
       continue;
     }
-    return refuse(std::string("the file is ") + format.is + "; expected " + format.expected);
+    return refuse(std::string("the file is ") + format.description + "; expected " +
+                  format.expected);
   }
   return text;
 }
 
-std::string too_large(std::size_t bytes_max) {
+std::string too_large_message(std::size_t bytes_max) {
   return "the file is too large; expected at most " + std::to_string(bytes_max) + " bytes";
 }
 
 }  // namespace
 
 Result<std::string> unpacked(std::string bytes, std::size_t bytes_max) {
-  if (!is_gzip(bytes)) return checked(std::move(bytes));
+  if (!is_gzip(bytes)) return refuse_other_formats(std::move(bytes));
   Inflater inflater;
   if (!inflater.ready())
     return refuse("there is not enough memory to unpack it; expected a smaller file");
@@ -104,7 +105,7 @@ Result<std::string> unpacked(std::string bytes, std::size_t bytes_max) {
   out.reserve(std::min(unpacked_size(bytes), bytes_max) + kChunk);
   for (;;) {
     const std::size_t used = out.size();
-    if (used > bytes_max) return refuse(too_large(bytes_max));
+    if (used > bytes_max) return refuse(too_large_message(bytes_max));
     out.resize(used + kChunk);
     stream.next_out = reinterpret_cast<Bytef*>(out.data() + used);
     stream.avail_out = static_cast<uInt>(kChunk);
@@ -121,11 +122,11 @@ Result<std::string> unpacked(std::string bytes, std::size_t bytes_max) {
       return refuse("the gzip file is damaged; expected a complete file");
     }
   }
-  if (out.size() > bytes_max) return refuse(too_large(bytes_max));
-  return checked(std::move(out));
+  if (out.size() > bytes_max) return refuse(too_large_message(bytes_max));
+  return refuse_other_formats(std::move(out));
 }
 
-std::string shortened_path(const std::string& path) {
+std::string normalized_path(const std::string& path) {
   namespace fs = std::filesystem;
   const fs::path shorter = fs::path(path).lexically_normal();
   std::error_code ignored;
@@ -161,7 +162,7 @@ Result<std::string> read_input(const std::string& path, std::size_t bytes_max) {
     // only a little more memory than the limit.
     if (unknown && used > bytes_max / 16 && bytes_max < kFileBytesMax)
       bytes.reserve(bytes_max + kChunk);
-    if (used > bytes_max) return refuse(path + ": " + too_large(bytes_max));
+    if (used > bytes_max) return refuse(path + ": " + too_large_message(bytes_max));
     bytes.resize(used + kChunk);
     const std::size_t got = std::fread(bytes.data() + used, 1, kChunk, file.get());
     bytes.resize(used + got);

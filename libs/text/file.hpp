@@ -20,7 +20,7 @@ inline constexpr std::size_t kFileBytesMax = std::size_t{1} << 30U;
 
 // Returns the path with its `.` and `..` components resolved. Returns the path unchanged if the
 // shorter path would name a different file, which can happen with symbolic links.
-[[nodiscard]] std::string shortened_path(const std::string& path);
+[[nodiscard]] std::string normalized_path(const std::string& path);
 
 // Reads whole files. Error messages say what is wrong and what is expected, but do not include a
 // position in the scenario.

@@ -8,7 +8,7 @@ namespace {
 
 // Formats a duration with its largest non-zero unit and the next smaller unit, such as `2d 3h`. The
 // second unit is omitted if it is zero.
-std::string long_span(std::uint64_t ns) {
+std::string long_duration_text(std::uint64_t ns) {
   constexpr std::array<NamedUnit, 4> kUnits{{{86'400, "d"}, {3600, "h"}, {60, "m"}, {1, "s"}}};
   std::uint64_t left = (ns + 500'000'000) / 1'000'000'000;
   std::string text;
@@ -36,7 +36,7 @@ std::string with_one_decimal(std::uint64_t value, std::uint64_t divisor) {
 }
 
 std::string decimal(std::int64_t value, unsigned decimals) {
-  std::string digits = std::to_string(without_sign(value));
+  std::string digits = std::to_string(magnitude(value));
   if (digits.size() <= decimals) digits.insert(0, decimals + 1 - digits.size(), '0');
   std::string fraction = digits.substr(digits.size() - decimals);
   digits.resize(digits.size() - decimals);
@@ -74,10 +74,10 @@ std::string bytes_text(std::uint64_t bytes) {
 std::string to_text(Duration span) {
   constexpr std::array<NamedUnit, 4> kUnits{
       {{1'000'000'000, " s"}, {1'000'000, " ms"}, {1000, " us"}, {1, " ns"}}};
-  const std::uint64_t ns = without_sign(span.ns);
+  const std::uint64_t ns = magnitude(span.ns);
   if (ns == 0) return "0 s";
   return (span.ns < 0 ? "-" : "") +
-         (ns < 60'000'000'000 ? rounded_text(ns, kUnits) : long_span(ns));
+         (ns < 60'000'000'000 ? rounded_text(ns, kUnits) : long_duration_text(ns));
 }
 
 }  // namespace meseta

@@ -12,7 +12,7 @@
 namespace meseta {
 
 // Returns the absolute value. This is also correct for INT64_MIN.
-constexpr std::uint64_t without_sign(std::int64_t value) {
+constexpr std::uint64_t magnitude(std::int64_t value) {
   return value < 0 ? ~static_cast<std::uint64_t>(value) + 1 : static_cast<std::uint64_t>(value);
 }
 

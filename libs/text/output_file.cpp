@@ -25,7 +25,7 @@ std::string reason(const std::string& path) {
 }
 
 // Returns the path through which linkat() can refer to an unnamed file.
-std::string handle_of(int descriptor) { return "/proc/self/fd/" + std::to_string(descriptor); }
+std::string proc_fd_path(int descriptor) { return "/proc/self/fd/" + std::to_string(descriptor); }
 
 // Opens an unnamed file in the folder of `path`. Returns its descriptor, or -1 if that is not
 // possible.
@@ -35,7 +35,7 @@ int open_nameless(const std::string& path) {
       ::open(folder.empty() ? "." : folder.c_str(), O_WRONLY | O_TMPFILE | O_CLOEXEC, 0666);
   // The unnamed file is used only if /proc is available, because commit() needs /proc to give the
   // file its name.
-  if (descriptor < 0 || ::access(handle_of(descriptor).c_str(), F_OK) == 0) return descriptor;
+  if (descriptor < 0 || ::access(proc_fd_path(descriptor).c_str(), F_OK) == 0) return descriptor;
   ::close(descriptor);
   return -1;
 }
@@ -50,8 +50,8 @@ bool is_special(const std::string& path) {
 
 }  // namespace
 
-OutputFile::OutputFile(std::string path, Written written, int descriptor)
-    : path_(std::move(path)), written_(written), descriptor_(descriptor) {
+OutputFile::OutputFile(std::string path, WriteMode written, int descriptor)
+    : path_(std::move(path)), mode_(written), descriptor_(descriptor) {
   buffer_.reserve(kBufferBytes);
 }
 
@@ -59,19 +59,19 @@ Result<std::unique_ptr<OutputFile>> OutputFile::create(const std::string& path) 
   const bool special = is_special(path);
   const int nameless = special ? -1 : open_nameless(path);
   if (nameless >= 0) {
-    return std::unique_ptr<OutputFile>(new OutputFile(path, Written::Nameless, nameless));
+    return std::unique_ptr<OutputFile>(new OutputFile(path, WriteMode::Nameless, nameless));
   }
   const std::string name = special ? path : path + ".partial";
   const int descriptor = ::open(name.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666);
   if (descriptor < 0) return refuse(reason(name));
-  const Written written = special ? Written::Direct : Written::Partial;
+  const WriteMode written = special ? WriteMode::Direct : WriteMode::Partial;
   return std::unique_ptr<OutputFile>(new OutputFile(path, written, descriptor));
 }
 
 OutputFile::~OutputFile() {
   if (descriptor_ < 0) return;
   close();
-  if (written_ == Written::Partial) ::unlink(partial().c_str());
+  if (mode_ == WriteMode::Partial) ::unlink(partial_path().c_str());
 }
 
 void OutputFile::close() {
@@ -101,25 +101,26 @@ void OutputFile::flush(std::string_view bytes) {
   }
 }
 
-// Links the unnamed file under the temporary name `<path>.partial`, which commit() then renames.
-// This extra step is needed because linkat() cannot replace an existing file.
-void OutputFile::name() {
-  const std::string handle = handle_of(descriptor_);
-  ::unlink(partial().c_str());
-  if (::linkat(AT_FDCWD, handle.c_str(), AT_FDCWD, partial().c_str(), AT_SYMLINK_FOLLOW) != 0) {
+// Links the unnamed file under the temporary name `<path>.partial_path`, which commit() then
+// renames. This extra step is needed because linkat() cannot replace an existing file.
+void OutputFile::link_file() {
+  const std::string handle = proc_fd_path(descriptor_);
+  ::unlink(partial_path().c_str());
+  if (::linkat(AT_FDCWD, handle.c_str(), AT_FDCWD, partial_path().c_str(), AT_SYMLINK_FOLLOW) !=
+      0) {
     return fail();
   }
-  written_ = Written::Partial;
+  mode_ = WriteMode::Partial;
 }
 
 Result<void> OutputFile::commit() {
   flush(buffer_);
   buffer_.clear();
-  if (written_ == Written::Nameless && !failed()) name();
+  if (mode_ == WriteMode::Nameless && !failed()) link_file();
   close();
-  if (written_ == Written::Partial) {
-    if (!failed() && ::rename(partial().c_str(), path_.c_str()) != 0) fail();
-    if (failed()) ::unlink(partial().c_str());
+  if (mode_ == WriteMode::Partial) {
+    if (!failed() && ::rename(partial_path().c_str(), path_.c_str()) != 0) fail();
+    if (failed()) ::unlink(partial_path().c_str());
   }
   if (failed()) return refuse(error_);
   return {};

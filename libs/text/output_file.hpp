@@ -2,9 +2,9 @@
 //
 // The bytes go to an unnamed file in the target folder, and commit() gives that file its name. So a
 // program that ends early leaves nothing behind. If the file system does not support unnamed files,
-// the bytes go to `<path>.partial`, which is left behind only if the program is killed. If the path
-// exists and is not a regular file, such as a pipe or a device, it is written directly. After the
-// first error nothing more is written, and commit() returns that error.
+// the bytes go to `<path>.partial_path`, which is left behind only if the program is killed. If the
+// path exists and is not a regular file, such as a pipe or a device, it is written directly. After
+// the first error nothing more is written, and commit() returns that error.
 #pragma once
 
 #include <cstdint>
@@ -31,18 +31,18 @@ class OutputFile final : public Sink {
   [[nodiscard]] Result<void> commit();
 
  private:
-  enum class Written : std::uint8_t { Nameless, Partial, Direct };
+  enum class WriteMode : std::uint8_t { Nameless, Partial, Direct };
 
-  OutputFile(std::string path, Written written, int descriptor);
+  OutputFile(std::string path, WriteMode written, int descriptor);
 
-  [[nodiscard]] std::string partial() const { return path_ + ".partial"; }
+  [[nodiscard]] std::string partial_path() const { return path_ + ".partial"; }
   void flush(std::string_view bytes);
-  void name();
+  void link_file();
   void fail();
   void close();
 
   std::string path_;
-  Written written_;
+  WriteMode mode_;
   int descriptor_;
   std::string buffer_;
   std::string error_;

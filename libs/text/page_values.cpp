@@ -102,7 +102,7 @@ std::string share_in(Json object, const std::string& resource) {
          readable_amount(resource, number_in(object, "/resources/" + resource));
 }
 
-std::string separated(const std::vector<std::string>& texts, std::string_view separator) {
+std::string join_texts(const std::vector<std::string>& texts, std::string_view separator) {
   std::string all;
   for (const std::string& text : texts) all.append(&text == texts.data() ? "" : separator) += text;
   return all;

@@ -49,8 +49,8 @@ using Json = simdjson::dom::element;
 // Formats the used and the total amount of a resource, such as `1.5/8` or `512MB/16GB`.
 [[nodiscard]] std::string share_in(Json object, const std::string& resource);
 
-[[nodiscard]] std::string separated(const std::vector<std::string>& texts,
-                                    std::string_view separator);
+[[nodiscard]] std::string join_texts(const std::vector<std::string>& texts,
+                                     std::string_view separator);
 
 // The rows of a table. shown_table() formats them with the first `left` columns aligned left, and
 // replaces the characters that a terminal would interpret as commands.

@@ -32,7 +32,7 @@ constexpr std::size_t kSimpleBytesMin = 8192;
 constexpr std::string_view kStandardTag = "tag:yaml.org,2002:";  // What `!!` stands for.
 
 // Thrown by the tree builder to stop the parser. Caught in this file.
-struct Stop {
+struct ParseError {
   TextPlace place;
   std::string message;
 };
@@ -51,13 +51,13 @@ void apply_standard_tag(std::string_view type, YamlNode& node) {
   if (type != "binary") return;
   auto bytes = from_base64(node.text);
   if (!bytes || find_non_utf8(*bytes) != std::string_view::npos)
-    throw Stop{node.place, "the value of !!binary is not text; expected UTF-8 in base64"};
+    throw ParseError{node.place, "the value of !!binary is not text; expected UTF-8 in base64"};
   node.text = *std::move(bytes);
 }
 
 // Repairs the output of yaml-cpp for the escapes `\N` and `\_`, for which it gives only the second
 // byte of the UTF-8 character.
-std::string with_whole_characters(std::string_view text) {
+std::string repair_escapes(std::string_view text) {
   std::string whole;
   for (auto at = find_non_utf8(text); at != std::string_view::npos; at = find_non_utf8(text)) {
     whole.append(text.substr(0, at)).append("\xC2").push_back(text[at]);
@@ -85,13 +85,13 @@ class TreeBuilder final : public YAML::EventHandler {
     // At a stray comma the parser makes no progress and reports empty documents forever. Stop if
     // two documents begin at the same position.
     if (sink_ != nullptr && std::exchange(document_at_, mark.pos) == mark.pos) {
-      throw Stop{place(mark), "unexpected character; expected a map such as 'key: value'"};
+      throw ParseError{place(mark), "unexpected character; expected a map such as 'key: value'"};
     }
     if (documents_++ > 0 && sink_ == nullptr)
-      throw Stop{place(mark), "a second YAML document begins here; expected one document"};
+      throw ParseError{place(mark), "a second YAML document begins here; expected one document"};
   }
   void OnDocumentEnd() override {
-    if (sink_ != nullptr) hand_over(root_, root_);
+    if (sink_ != nullptr) send_to_sink(root_, root_);
     anchored_.clear();
   }
 
@@ -101,7 +101,8 @@ class TreeBuilder final : public YAML::EventHandler {
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     const auto found = anchored_.find(anchor);
     if (found == anchored_.end()) {
-      throw Stop{place(mark), "the alias is part of its own value; expected it after that value"};
+      throw ParseError{place(mark),
+                       "the alias is part of its own value; expected it after that value"};
     }
     check_depth(depth_of(found->second), place(mark));
     add(copy_of(found->second, place(mark)), 0);
@@ -110,7 +111,7 @@ class TreeBuilder final : public YAML::EventHandler {
                 const std::string& value) override {
     // The parser marks plain scalars by the tag `?` and quoted ones by `!`.
     YamlNode node = make(YamlNode::Kind::Scalar, mark, tag == "!" ? "" : tag);
-    node.text = tags_ == nullptr ? value : with_whole_characters(value);
+    node.text = tags_ == nullptr ? value : repair_escapes(value);
     node.quoted = tag == "!";
     if (tags_ != nullptr && tag.starts_with(kStandardTag))
       apply_standard_tag(std::string_view(tag).substr(kStandardTag.size()), node);
@@ -145,17 +146,17 @@ class TreeBuilder final : public YAML::EventHandler {
 
   YamlNode make(YamlNode::Kind kind, const YAML::Mark& mark, const std::string& tag) {
     last_place_ = place(mark);
-    if (++nodes_ - nodes_handed_over_ > kYamlNodesMax) {
-      throw Stop{last_place_, "there are too many keys and values; expected at most " +
-                                  std::to_string(kYamlNodesMax)};
+    if (++nodes_ - nodes_sent_ > kYamlNodesMax) {
+      throw ParseError{last_place_, "there are too many keys and values; expected at most " +
+                                        std::to_string(kYamlNodesMax)};
     }
     if (tags_ != nullptr && (tag == "!reset" || tag == "!override")) {
       (*tags_)[{last_place_.line, last_place_.column}] =
           tag == "!reset" ? MergeTag::Reset : MergeTag::Override;
     } else if (!tag.empty() && tag != "?" && sink_ == nullptr &&
                (tags_ == nullptr || !tag.starts_with(kStandardTag))) {
-      throw Stop{place(mark), "YAML tags such as " + quote_input(tag) +
-                                  " are not supported; expected only the value"};
+      throw ParseError{place(mark), "YAML tags such as " + quote_input(tag) +
+                                        " are not supported; expected only the value"};
     }
     YamlNode node;
     node.kind = kind;
@@ -165,15 +166,15 @@ class TreeBuilder final : public YAML::EventHandler {
 
   void check_depth(std::size_t added, TextPlace at) const {
     if (stack_.size() + added <= depth_max_) return;
-    throw Stop{at, "maps and lists are nested too deeply; expected at most " +
-                       std::to_string(depth_max_) + " levels"};
+    throw ParseError{at, "maps and lists are nested too deeply; expected at most " +
+                             std::to_string(depth_max_) + " levels"};
   }
 
   YamlNode copy_of(const YamlNode& node, TextPlace at) {
     copied_bytes_ += bytes_of(node);
     if (copied_bytes_ <= kYamlCopiedBytesMax) return node;
-    throw Stop{at, "the aliases expand to too much data; expected at most " +
-                       std::to_string(kYamlCopiedBytesMax >> 20U) + " MB of copies"};
+    throw ParseError{at, "the aliases expand to too much data; expected at most " +
+                             std::to_string(kYamlCopiedBytesMax >> 20U) + " MB of copies"};
   }
 
   void open(YamlNode node, YAML::anchor_t anchor) {
@@ -197,8 +198,8 @@ class TreeBuilder final : public YAML::EventHandler {
     const bool many = value.kind == YamlNode::Kind::List;
     for (YamlNode& other : many ? std::span(value.items) : std::span(&value, 1)) {
       if (other.kind != YamlNode::Kind::Map) {
-        throw Stop{other.place,
-                   "'<<' merges " + describe(other) + "; expected a map, as in <<: *defaults"};
+        throw ParseError{other.place, "'<<' merges " + describe(other) +
+                                          "; expected a map, as in <<: *defaults"};
       }
       for (YamlEntry& entry : other.entries) {
         if (map.keys.insert(entry.key).second) map.node.entries.push_back(std::move(entry));
@@ -206,10 +207,10 @@ class TreeBuilder final : public YAML::EventHandler {
     }
   }
 
-  void hand_over(const YamlNode& node, const YamlNode& document) {
-    nodes_handed_over_ = nodes_;
+  void send_to_sink(const YamlNode& node, const YamlNode& document) {
+    nodes_sent_ = nodes_;
     if (const auto taken = (*sink_)(node, document); !taken)
-      throw Stop{node.place, taken.error().message};
+      throw ParseError{node.place, taken.error().message};
   }
 
   [[nodiscard]] bool streams_open_list() const {
@@ -226,7 +227,7 @@ class TreeBuilder final : public YAML::EventHandler {
     }
     Open& parent = stack_.back();
     if (parent.node.kind == YamlNode::Kind::List) {
-      if (streams_open_list()) return hand_over(node, stack_.front().node);
+      if (streams_open_list()) return send_to_sink(node, stack_.front().node);
       parent.node.items.push_back(std::move(node));
     } else if (parent.key_is_next) {
       add_key(parent, std::move(node));
@@ -247,8 +248,9 @@ class TreeBuilder final : public YAML::EventHandler {
       // A stream may repeat keys, except at the top level of a document without `items`. There, a
       // repeated key means two documents without `---` between them, and the first would be lost.
       if (sink_ == nullptr || (stack_.size() == 1 && !parent.keys.contains("items"))) {
-        throw Stop{node.place, "key " + quote_input(node.text) + " is given twice, first in line " +
-                                   std::to_string(first->place.line) + "; expected each key once"};
+        throw ParseError{node.place,
+                         "key " + quote_input(node.text) + " is given twice, first in line " +
+                             std::to_string(first->place.line) + "; expected each key once"};
       }
       parent.node.entries.erase(first);
     }
@@ -261,8 +263,9 @@ class TreeBuilder final : public YAML::EventHandler {
   void check_no_key(const YamlNode& node) const {
     if (stack_.empty() || stack_.back().node.kind != YamlNode::Kind::Map) return;
     if (!stack_.back().key_is_next || node.kind == YamlNode::Kind::Scalar) return;
-    throw Stop{node.place,
-               describe(node) + " is used as a key; expected a string (is a bracket missing?)"};
+    throw ParseError{
+        node.place,
+        describe(node) + " is used as a key; expected a string (is a bracket missing?)"};
   }
 
   std::int32_t override_index_ = -1;
@@ -273,7 +276,7 @@ class TreeBuilder final : public YAML::EventHandler {
   const YamlSink* sink_ = nullptr;
   std::size_t depth_max_ = kYamlDepthMax;
   std::size_t nodes_ = 0;
-  std::size_t nodes_handed_over_ = 0;
+  std::size_t nodes_sent_ = 0;
   TextPlace last_place_;
   int document_at_ = -1;
   int documents_ = 0;
@@ -301,7 +304,7 @@ TextPlace place_at(std::string_view text, std::size_t offset) {
 // Looks for a mistake that cannot be seen in an editor: a tab in the indentation, or a no-break
 // space. The parser reports such a mistake with various messages, either at its line or at the next
 // line, so both lines are searched.
-std::optional<Stop> invisible_mistake(std::string_view text, std::uint32_t error_line) {
+std::optional<ParseError> invisible_mistake(std::string_view text, std::uint32_t error_line) {
   constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
   std::uint32_t line = 1;
   for (std::size_t begin = 0; begin < text.size() && line <= error_line; ++line) {
@@ -311,11 +314,12 @@ std::optional<Stop> invisible_mistake(std::string_view text, std::uint32_t error
     const bool blank = first == std::string_view::npos || row[first] == '#';
     if (line + 1 >= error_line && !blank) {
       if (const std::size_t tab = row.find('\t'); tab < first) {
-        return Stop{place_at(text, begin + tab), "a tab is used for indentation; expected spaces"};
+        return ParseError{place_at(text, begin + tab),
+                          "a tab is used for indentation; expected spaces"};
       }
       if (const std::size_t space = row.find(kNoBreakSpace); space != std::string_view::npos) {
-        return Stop{place_at(text, begin + space),
-                    "unexpected no-break space; expected an ordinary space"};
+        return ParseError{place_at(text, begin + space),
+                          "unexpected no-break space; expected an ordinary space"};
       }
     }
     begin = end + 1;
@@ -325,7 +329,7 @@ std::optional<Stop> invisible_mistake(std::string_view text, std::uint32_t error
 
 // Converts a parser error into a message that describes the likely mistake. The parser's own
 // messages only name rules of its grammar.
-Stop explain(const YAML::Exception& error, const YamlNode* unclosed, std::string_view text) {
+ParseError explain(const YAML::Exception& error, const YamlNode* unclosed, std::string_view text) {
   namespace messages = YAML::ErrorMsg;
   const TextPlace place = place_of(error);
   const auto is = [&](const char* message) { return error.msg == message; };
@@ -373,9 +377,10 @@ class StreamBuffer final : public std::streambuf {
     if (text_.view().empty() && !text_.more()) return traits_type::eof();
     if (std::exchange(nodes_seen_, builder_.nodes()) != builder_.nodes()) ahead_ = 0;
     if (ahead_ >= kAheadBytesMax) {
-      throw Stop{builder_.last_place(),
-                 "the next value is larger than 4 MiB; expected a shorter text, or a map or list "
-                 "without brackets"};
+      throw ParseError{
+          builder_.last_place(),
+          "the next value is larger than 4 MiB; expected a shorter text, or a map or list "
+          "without brackets"};
     }
     piece_ = text_.view().substr(0, kPieceBytes);
     ahead_ += piece_.size();
@@ -421,10 +426,10 @@ Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
     while (parser.HandleNextDocument(builder)) {
     }
     return builder.take();
-  } catch (const Stop& stop) {
+  } catch (const ParseError& stop) {
     return refuse_there(stop.place, stop.message);
   } catch (const YAML::Exception& error) {
-    const Stop stop = explain(error, builder.unclosed(), text);
+    const ParseError stop = explain(error, builder.unclosed(), text);
     return refuse_there(stop.place, stop.message);
   }
 }
@@ -441,10 +446,10 @@ Result<void> read_yaml_stream(TextStream& text, const Sources& sources, const Ya
     while (parser.HandleNextDocument(builder)) {
     }
     return {};
-  } catch (const Stop& stop) {
+  } catch (const ParseError& stop) {
     return refuse(sources.describe(stop.place) + ": " + stop.message);
   } catch (const YAML::Exception& error) {
-    const Stop stop = explain(error, builder.unclosed(), head);
+    const ParseError stop = explain(error, builder.unclosed(), head);
     return refuse(sources.describe(stop.place) + ": " + stop.message);
   }
 }

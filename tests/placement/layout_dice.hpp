@@ -20,7 +20,7 @@ class Dice {
   Layout layout() {
     Layout made;
     for (std::uint32_t of = 0; of < 4; ++of) {
-      AgentTerms terms{.labels = labels()};
+      AgentProperties terms{.labels = labels()};
       if (below(3) == 0) terms.taints = {{letter(), letter(), static_cast<Effect>(below(2))}};
       if (below(3) == 0) terms.tasks_max = below(5);
       made.classes.push_back({{}, terms});

@@ -22,8 +22,8 @@ struct Picture {
   std::vector<Standing> standings;
   std::vector<Task> tasks;
 
-  [[nodiscard]] const AgentTerms& terms(std::uint32_t agent) const {
-    return layout.classes[layout.agents[agent].of_class].terms;
+  [[nodiscard]] const AgentProperties& terms(std::uint32_t agent) const {
+    return layout.classes[layout.agents[agent].class_index].terms;
   }
   [[nodiscard]] std::vector<Label> labels(std::uint32_t agent) const {
     std::vector<Label> all = terms(agent).labels;

@@ -41,7 +41,7 @@ RC_GTEST_PROP(RuleIndexProperty, ForbidsWhatObviousCodeForbids, ()) {
           all.tasks.begin(), all.tasks.end(),
           [&](Picture::Task task) { return task.kind == kind && task.agent == agent; });
       const bool sound = violation ? !rule_index.explain(*violation, kind, agent).empty()
-                                   : there < rule_index.most(kind, agent);
+                                   : there < rule_index.tasks_max(kind, agent);
       RC_ASSERT(sound);
     }
   }

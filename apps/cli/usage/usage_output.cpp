@@ -169,7 +169,7 @@ std::string usage_sums_json(const UsageSums& sums, const std::vector<std::string
 }
 
 std::string usage_sums_csv(const UsageSums& sums, const std::vector<std::string>& by) {
-  std::string text = separated(by, ",") + ",from,to,gap_seconds";
+  std::string text = join_texts(by, ",") + ",from,to,gap_seconds";
   for (const auto& [name, value] : usage_figures({}, sums)) {
     text += "," + csv_field(without_controls(name));
   }

@@ -44,7 +44,7 @@ void add_nearest(std::vector<StoryLine> lines, Time from, Time to, Time moment, 
                  std::vector<StoryLine>& story) {
   std::erase_if(lines, [&](const StoryLine& line) { return line.at < from || line.at > to; });
   std::ranges::sort(lines, {},
-                    [&](const StoryLine& line) { return without_sign((line.at - moment).ns); });
+                    [&](const StoryLine& line) { return magnitude((line.at - moment).ns); });
   lines.resize(std::min(lines.size(), count));
   story.insert(story.end(), lines.begin(), lines.end());
 }

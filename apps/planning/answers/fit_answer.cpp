@@ -146,7 +146,7 @@ std::string bound_of_fit(const FitFigures& figures) {
   } else if (static_cast<double>(bound.best_unplaced) < *figures.domains.front().unplaced.likely) {
     gains.push_back("leaves " + with_separators(bound.best_unplaced) + " without room");
   }
-  return gains.empty() ? "" : " The best packing found " + separated(gains, ", and ") + ".";
+  return gains.empty() ? "" : " The best packing found " + join_texts(gains, ", and ") + ".";
 }
 
 std::string sentence_of_fit(const FitFigures& figures, const FailureDomains& domains) {

@@ -62,7 +62,8 @@ Result<std::string> note_on_autoscalers(StateSource source, std::vector<WantedWo
     maxima.push_back(one.name + " " + with_separators(one.count_max));
   }
   if (maxima.empty()) return "";
-  const std::string begin = "At the maximum of the autoscalers (" + separated(maxima, ", ") + "), ";
+  const std::string begin =
+      "At the maximum of the autoscalers (" + join_texts(maxima, ", ") + "), ";
   std::uint64_t tasks = 0;
   for (const WantedWorkload& one : workloads) tasks += one.count;
   if (tasks > kPlacedCopiesMax) return begin + "there are too many tasks to try.";

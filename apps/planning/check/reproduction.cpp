@@ -19,7 +19,7 @@ namespace {
 void anchor_path(YamlNode* path, const std::filesystem::path& file) {
   if (path == nullptr || path->kind != YamlNode::Kind::Scalar) return;
   const auto from = path->place.overridden() ? std::filesystem::path() : file.parent_path();
-  path->text = shortened_path(std::filesystem::absolute(from / path->text));
+  path->text = normalized_path(std::filesystem::absolute(from / path->text));
 }
 
 // Makes the path in each item of `list` absolute. An item is either a path, or a map that has a

@@ -80,10 +80,10 @@ std::string shortage_of(const ClusterCopy& copy, const services::Service& servic
     add_team_causes(copy, service, causes);
     // Omit `status.detail`. It would blame the agents, although the team's limit is what made their
     // offers too small.
-    if (is_at_team_limit(copy, service)) return separated(causes, "; ");
+    if (is_at_team_limit(copy, service)) return join_texts(causes, "; ");
   }
   if (!status.detail.empty()) causes.push_back(status.detail);
-  return causes.empty() ? "stays " + status.state : separated(causes, "; ");
+  return causes.empty() ? "stays " + status.state : join_texts(causes, "; ");
 }
 
 }  // namespace meseta::planning

@@ -62,7 +62,7 @@ struct SeenAgent {
   // The reason why the agent takes no new tasks, such as `are drained`, or empty if it takes them.
   // An agent with a reason is cordoned in the scenario.
   std::string closed;
-  placement::AgentTerms terms = {};
+  placement::AgentProperties terms = {};
   // The machine's instance type. If it is empty, the type is taken from a well-known label or
   // attribute, if the agent has one.
   std::string instance_type = {};

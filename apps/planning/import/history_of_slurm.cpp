@@ -113,7 +113,7 @@ void SlurmCluster::replay(SacctLog& log) {
     task.rules = rules_of(
         {.job = {.id = row->id, .partitions = row->partition, .features = row->constraints}});
     if (task.rules == known && !row->partition.empty()) {
-      into_.rules[known].name = separated(slurm_items(row->partition), ".") +
+      into_.rules[known].name = join_texts(slurm_items(row->partition), ".") +
                                 (row->constraints.empty() ? "" : "-" + std::to_string(known));
     }
     if (row->nodes > 1 && !into_.slurm) {

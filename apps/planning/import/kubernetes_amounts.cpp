@@ -175,7 +175,7 @@ std::string scenario_text(const Amounts& amounts) {
     entries.push_back(scenario_name(name) + ":" +
                       to_string(Quantity{scenario_milli(name, found->second, Rounding::Up)}));
   }
-  return separated(entries, ";");
+  return join_texts(entries, ";");
 }
 
 PodResources PodResources::read(Field spec) {

@@ -77,7 +77,7 @@ std::vector<placement::Budget> settle_budgets(std::vector<PodGroup>& groups,
   for (const auto& [name, read] : budgets) {
     placement::Budget& budget = made.emplace_back(read.budget);
     const std::vector<std::uint32_t> selected = rule_index.kinds_of(budget.tasks);
-    if (!read.has_status) budget.away_max = allowed_evictions(read, groups, selected);
+    if (!read.has_status) budget.unavailable_max = allowed_evictions(read, groups, selected);
     bool has_terminating = false;
     protects_unready.push_back(read.protects_unready);
     for (const std::uint32_t index : selected) {
@@ -85,7 +85,7 @@ std::vector<placement::Budget> settle_budgets(std::vector<PodGroup>& groups,
       has_terminating = has_terminating || group.terminating;
       if (group.terminating || group.waits) continue;
       if (budgets_of[index].size() < 2) budgets_of[index].push_back(made.size() - 1);
-      if (group.ready || budget.away_max > 0 || !read.protects_unready) continue;
+      if (group.ready || budget.unavailable_max > 0 || !read.protects_unready) continue;
       group.shape
           .losses["budgets also protect pods that are not ready, which a drain can often evict"] =
           Errs::Pessimistic;

@@ -56,7 +56,7 @@ void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SeenAgen
     const auto explains = [&](std::uint32_t kind) {
       std::size_t without = 0;
       for (std::uint32_t agent = 0; agent < agents.size(); ++agent) {
-        if (!rule_index.lasting_violation(kind, agent) &&
+        if (!rule_index.static_violation(kind, agent) &&
             !daemons[i]->nodes.contains(agents[agent].id))
           ++without;
       }

@@ -59,7 +59,7 @@ std::string_view Field::choice(std::initializer_list<std::string_view> choices) 
   if (is_one_of(found, choices)) return found;
   std::vector<std::string> names(choices.begin(), choices.end());
   std::erase(names, "");
-  refuse("one of " + separated(names, ", "));
+  refuse("one of " + join_texts(names, ", "));
   return *choices.begin();
 }
 

@@ -74,7 +74,7 @@ Condition one_of(std::string key, std::vector<std::string> values) {
   std::sort(values.begin(), values.end());
   values.erase(std::unique(values.begin(), values.end()), values.end());
   return {std::move(key), values.size() == 1 ? Condition::Kind::Equals : Condition::Kind::In, false,
-          separated(values, ",")};
+          join_texts(values, ",")};
 }
 
 Condition negated(Condition condition) {

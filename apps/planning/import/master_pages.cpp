@@ -60,14 +60,14 @@ std::string mesos_ranges(Json value) {
     ranges.push_back(value_text(object_in(range, "begin")) + "-" +
                      value_text(object_in(range, "end")));
   }
-  return "[" + separated(ranges, ",") + "]";
+  return "[" + join_texts(ranges, ",") + "]";
 }
 
 std::string mesos_attribute(Json attribute) {
   if (const auto number = json_at(attribute, "/scalar/value")) return value_text(*number);
   if (json_at(attribute, "ranges")) return mesos_ranges(attribute);
   if (json_at(attribute, "set"))
-    return "{" + separated(texts_in(attribute, "/set/item"), ",") + "}";
+    return "{" + join_texts(texts_in(attribute, "/set/item"), ",") + "}";
   return text_in(attribute, "/text/value");
 }
 

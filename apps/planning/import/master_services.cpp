@@ -164,7 +164,7 @@ void MasterServices::avoid_unable_agents(const Service& service, placement::Rule
   for (const auto& [ability, groups] : unable) {
     set.constraints.push_back({lacking_ability_attribute(ability),
                                groups.size() > 1 ? ConditionTest::In : ConditionTest::Equals, true,
-                               separated(groups, ",")});
+                               join_texts(groups, ",")});
   }
 }
 

@@ -22,7 +22,7 @@ std::optional<std::string> seen_property(const SeenAgent& agent, const std::stri
   if (name == AgentClasses::kModelAttribute && !agent.gpu_model.empty()) return agent.gpu_model;
   if (!agent.domain.empty() && (name == "domain" || name == "region" || name == "zone")) {
     AgentInfo info;
-    info.domain = Text(separated(agent.domain, "/"));
+    info.domain = Text(join_texts(agent.domain, "/"));
     if (auto part = placement::property_of(info, name)) return part;
   }
   const auto found = agent.attributes.find(name);
@@ -52,7 +52,7 @@ void list_new_values(placement::Condition& condition, const NewValues& values,
   }
   condition.kind = listed.size() > 1 ? Test::In : Test::Equals;
   // No name begins with an underscore, so `_none` matches no agent.
-  condition.text = listed.empty() ? "_none" : separated(listed, ",");
+  condition.text = listed.empty() ? "_none" : join_texts(listed, ",");
 }
 
 }  // namespace

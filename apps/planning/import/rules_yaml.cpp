@@ -121,7 +121,7 @@ std::string yaml_word(const std::string& text) {
   return plain ? text : json_quoted(text);
 }
 
-std::string terms_yaml(const placement::AgentTerms& terms) {
+std::string terms_yaml(const placement::AgentProperties& terms) {
   RuleWriter to;
   to.list("labels", terms.labels, "{}");
   to.list("taints", terms.taints);
@@ -159,7 +159,7 @@ std::string budgets_yaml(std::span<const placement::Budget> budgets) {
   for (const placement::Budget& budget : budgets) {
     to.text += "  - name: " + yaml_word(budget.name) + "\n";
     to.list("tasks", budget.tasks);
-    to.text += "    away_max: " + std::to_string(budget.away_max) + "\n";
+    to.text += "    away_max: " + std::to_string(budget.unavailable_max) + "\n";
   }
   return std::move(to.text);
 }

@@ -14,7 +14,7 @@ namespace meseta::planning {
 [[nodiscard]] std::string yaml_word(const std::string& text);
 
 // Returns the YAML lines for an agent class's labels, taints, task limit and cordon.
-[[nodiscard]] std::string terms_yaml(const placement::AgentTerms& terms);
+[[nodiscard]] std::string terms_yaml(const placement::AgentProperties& terms);
 // These two functions return a scenario's `rules` and `budgets` sections, or an empty string for an
 // empty list.
 [[nodiscard]] std::string rules_yaml(std::span<const placement::Rules> sets);

@@ -61,7 +61,7 @@ void unify_single_labels(ClusterSnapshot& snapshot) {
       agent.attributes.erase(key);
     }
     if (!replaced.empty())
-      agent.terms.labels.push_back({kReplacedLabels, separated(replaced, ",")});
+      agent.terms.labels.push_back({kReplacedLabels, join_texts(replaced, ",")});
   }
   if (replaced.empty()) return;
   std::map<std::string, std::string> same;

@@ -162,7 +162,7 @@ void SlurmCluster::add(SlurmJob job) {
 SeenFramework& SlurmCluster::framework_of(const SlurmJob& job) {
   const std::vector<std::string> accounts = slurm_items(job.account);
   const std::vector<std::string> partitions = slurm_items(job.partitions);
-  const std::string place = separated(partitions, ".");
+  const std::string place = join_texts(partitions, ".");
   const std::string owner = accounts.empty() ? "" : accounts.front();
   const auto [found, fresh] = into_.frameworks.try_emplace(owner + ' ' + place);
   SeenFramework& framework = found->second;

@@ -37,7 +37,7 @@ SlurmNodes slurm_node(Json node) {
   const std::int64_t effective = slurm_number(node, "effective_cpus").value_or(0);
   const auto used_mem = slurm_number(node, "alloc_memory");
   return {.names = {text_in(node, "name")},
-          .state = separated(state, "+"),
+          .state = join_texts(state, "+"),
           .cpus = effective > 0 ? effective : slurm_number(node, "cpus").value_or(0),
           .mem_milli = (mem - std::min(mem, kept)) * 1000,
           .gres = text_in(node, "gres"),
@@ -53,7 +53,7 @@ SlurmNodes slurm_node(Json node) {
 // Reads one row of `sinfo --json`, in the format used since Slurm 23.02.
 SlurmNodes slurm_row(Json row, ClusterSnapshot& snapshot) {
   SlurmNodes made{.names = texts_in(row, "/nodes/nodes"),
-                  .state = separated(slurm_words(row, "/node/state"), "+"),
+                  .state = join_texts(slurm_words(row, "/node/state"), "+"),
                   .gres = text_in(row, "/gres/total"),
                   .partitions = slurm_words(row, "/partition/name"),
                   .features = slurm_words(row, "/features/total")};
@@ -109,7 +109,7 @@ std::vector<SlurmJob::Part> slurm_parts(Json job) {
 }
 
 void add_slurm_wishes(Json job, SlurmJob& to) {
-  const auto words = [&](const char* key) { return separated(slurm_words(job, key), ","); };
+  const auto words = [&](const char* key) { return join_texts(slurm_words(job, key), ","); };
   to.user = text_in(job, "user_name");
   to.features = text_in(job, "features");
   to.reservation = text_in(job, "resv_name");
@@ -145,7 +145,7 @@ SlurmJob slurm_job(Json job, std::int64_t now, ClusterSnapshot& snapshot) {
   const auto complete = [&](const std::string& devices, std::int64_t times) {
     made.sum.complete_gpus(slurm_resources(devices).value_or(SlurmResources()), times);
   };
-  complete(separated(texts_in(job, "gres_detail"), ","), 1);
+  complete(join_texts(texts_in(job, "gres_detail"), ","), 1);
   complete(text_in(job, "tres_per_job"), 1);
   complete(text_in(job, "tres_per_node"), made.sum.nodes);
   complete(text_in(job, "tres_per_task"), slurm_number(job, "tasks").value_or(1));

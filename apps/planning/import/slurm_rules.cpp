@@ -32,7 +32,7 @@ bool add_host_list(const std::string& list, bool excluded, std::uint64_t nodes,
   if (!hosts || hosts->size() > kListedHostsMax || (!excluded && hosts->size() < nodes))
     return false;
   to.constraints.push_back(
-      {"hostname", placement::Condition::Kind::In, excluded, separated(*hosts, ",")});
+      {"hostname", placement::Condition::Kind::In, excluded, join_texts(*hosts, ",")});
   return true;
 }
 
@@ -116,7 +116,7 @@ void SlurmCluster::apply_reservations() {
 
 placement::Rules SlurmCluster::partition_rules(const SlurmJob& job) const {
   const std::vector<std::string> names = slurm_items(job.partitions);
-  placement::Rules made{.name = separated(names, ".")};
+  placement::Rules made{.name = join_texts(names, ".")};
   std::vector<placement::Selector> any_of;
   bool exclusive = true;
   for (const std::string& name : names) {
@@ -162,7 +162,7 @@ std::uint32_t SlurmCluster::rules_of(const Placed& placed) {
   }
   made.name = "job-" + job.id;
   made.replaced = job.requeues;
-  auto features = slurm_features(separated(slurm_items(job.features), ","));
+  auto features = slurm_features(join_texts(slurm_items(job.features), ","));
   if (features && features->any_of.size() * made.any_of.size() > kAlternativesMax) features.reset();
   if (features) require_any(features->any_of, made);
   if (!features || features->of_whole_job)

@@ -194,7 +194,7 @@ SlurmJob job_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
   const SlurmResources of_node = table.value({"TRES_PER_NODE", "GRES"}, slurm_resources, expected);
   job.sum.complete_gpus(of_job, 1);
   job.sum.complete_gpus(of_node, job.sum.nodes);
-  if (job.sum.other.empty()) job.sum.other = separated(slurm_items(table.text({"LICENSES"})), ",");
+  if (job.sum.other.empty()) job.sum.other = join_texts(slurm_items(table.text({"LICENSES"})), ",");
   job.names_model = !of_job.gpu_models.empty() || !of_node.gpu_models.empty();
   return job;
 }
@@ -233,7 +233,7 @@ bool SlurmCluster::read_text(std::string_view text) {
     if (!table.has({heading})) missing.emplace_back(heading);
   }
   if (!missing.empty() && tasks_ > before) {
-    into_.lose("the table of jobs lacks " + separated(missing, ", "), "",
+    into_.lose("the table of jobs lacks " + join_texts(missing, ", "), "",
                {Errs::Optimistic, tasks_ - before});
   }
   return true;

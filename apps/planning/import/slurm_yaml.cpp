@@ -16,7 +16,7 @@ std::string slurm_limits_yaml(const std::string& field, const SlurmLimits& limit
   SlurmLimits::visit_fields(limits, [&](const char* name, std::optional<std::int64_t> most) {
     if (most) entries.push_back(name + (": " + std::to_string(*most)));
   });
-  return entries.empty() ? "" : ", " + field + ": {" + separated(entries, ", ") + "}";
+  return entries.empty() ? "" : ", " + field + ": {" + join_texts(entries, ", ") + "}";
 }
 
 // Returns an association as a YAML map, without the closing brace.
@@ -79,7 +79,7 @@ std::string slurm_yaml(const SlurmPolicy& policy) {
     for (std::string& node : one.nodes) node = yaml_word(node);
     text += "    - {name: " + yaml_word(one.name) + ", from: " + print_duration(one.from.ns) +
             ", to: " + print_duration(one.to.ns) +
-            (one.nodes.empty() ? "" : ", nodes: [" + separated(one.nodes, ", ") + "]") + "}\n";
+            (one.nodes.empty() ? "" : ", nodes: [" + join_texts(one.nodes, ", ") + "]") + "}\n";
   }
   return text;
 }

@@ -380,7 +380,7 @@ class SnapshotRenamer {
         std::vector<std::string> values;
         for (const std::string_view one : placement::values_of(condition))
           value(values.emplace_back(one));
-        condition.text = separated(values, ",");
+        condition.text = join_texts(values, ",");
       }
     };
     for (SeenAgent& agent : snapshot_.agents) {

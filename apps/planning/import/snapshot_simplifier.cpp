@@ -138,7 +138,7 @@ Result<void> take_domains(ClusterSnapshot& snapshot, const std::vector<std::stri
       if (asked.contains(name)) agent.terms.labels.push_back({name, agent.domain[level]});
     }
     if (snapshot.system == SeenSystem::Mesos && !agent.domain.empty() && asked.contains("domain"))
-      agent.terms.labels.push_back({"domain", separated(agent.domain, "/")});
+      agent.terms.labels.push_back({"domain", join_texts(agent.domain, "/")});
     agent.domain.clear();
     for (const auto& [name, value] : agent.attributes) known.insert(name);
     for (const std::string& name : attributes) {

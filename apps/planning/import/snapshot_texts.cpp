@@ -47,7 +47,7 @@ std::string agent_resources_text(const SeenAgent& agent) {
   add_amount_entries(open, "", entries);
   if (!agent.ports.empty()) entries.push_back("ports:" + agent.ports);
   for (const auto& [role, part] : agent.reserved) add_amount_entries(part, role, entries);
-  return separated(entries, ";");
+  return join_texts(entries, ";");
 }
 
 std::string agent_attributes_text(const SeenAgent& agent) {
@@ -73,7 +73,7 @@ std::string class_fields_text(const SeenAgent& agent) {
   if (!agent.attributes.empty())
     text += "    attributes: " + json_quoted(agent_attributes_text(agent)) + "\n";
   if (!agent.domain.empty())
-    text += "    domain: " + yaml_word(separated(agent.domain, "/")) + "\n";
+    text += "    domain: " + yaml_word(join_texts(agent.domain, "/")) + "\n";
   if (agent.price) text += "    price: " + agent_price_text(*agent.price) + "\n";
   return text + terms_yaml(agent.terms);
 }
@@ -165,7 +165,8 @@ std::string quota_field(const char* field, const std::map<std::string, std::int6
   std::vector<std::string> entries;
   entries.reserve(amounts.size());
   for (const auto& [name, milli] : amounts) entries.push_back(name + ":" + milli_text(milli));
-  return amounts.empty() ? "" : std::string(", ") + field + ": \"" + separated(entries, ";") + "\"";
+  return amounts.empty() ? ""
+                         : std::string(", ") + field + ": \"" + join_texts(entries, ";") + "\"";
 }
 
 std::string quota_priority_fields(const SeenQuota& quota) {
@@ -195,7 +196,7 @@ std::string further_resources_text(const SeenAmounts& needs) {
   std::vector<std::string> entries;
   add_amount_entries({.mem = needs.mem % 1000, .disk = needs.disk % 1000, .others = needs.others},
                      "", entries);
-  return separated(entries, ";");
+  return join_texts(entries, ";");
 }
 
 std::string loss_scope_fields(const LossScope& scope, const ClusterSnapshot& snapshot) {
@@ -206,8 +207,8 @@ std::string loss_scope_fields(const LossScope& scope, const ClusterSnapshot& sna
   roles.reserve(scope.roles.size());
   for (const std::uint32_t set : scope.rules) sets.push_back(yaml_word(snapshot.rules[set].name));
   for (const std::string& role : scope.roles) roles.push_back(yaml_word(role));
-  if (!sets.empty()) text += ", rules: [" + separated(sets, ", ") + "]";
-  if (!roles.empty()) text += ", roles: [" + separated(roles, ", ") + "]";
+  if (!sets.empty()) text += ", rules: [" + join_texts(sets, ", ") + "]";
+  if (!roles.empty()) text += ", roles: [" + join_texts(roles, ", ") + "]";
   return text;
 }
 

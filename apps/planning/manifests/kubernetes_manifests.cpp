@@ -308,7 +308,7 @@ Result<void> ManifestReader::finish() {
   kinds.reserve(skipped_.size());
   for (const auto& [kind, count] : skipped_) kinds.push_back(std::to_string(count) + " " + kind);
   const auto note = [&](const std::string& what, const std::vector<std::string>& names) {
-    if (!names.empty()) into_.notes.push_back(what + ": " + separated(names, ", ") + ".");
+    if (!names.empty()) into_.notes.push_back(what + ": " + join_texts(names, ", ") + ".");
   };
   note("Skipped", kinds);
   note("These request no resources", without_requests_);

@@ -104,11 +104,11 @@ Result<Manifests> read_manifests(const std::vector<std::string>& paths, const Sc
   if (!made.workloads.empty()) return made;
   made.notes.insert(
       made.notes.begin(),
-      separated(paths, ", ") +
+      join_texts(paths, ", ") +
           ": there is no workload; expected a Deployment, StatefulSet, DaemonSet, ReplicaSet, Job, "
           "CronJob or Pod, or a services file.");
   for (const ImportLoss& loss : made.losses) made.notes.push_back("Note: " + loss.what + ".");
-  return refuse(separated(made.notes, " "));
+  return refuse(join_texts(made.notes, " "));
 }
 
 }  // namespace meseta::planning

@@ -45,7 +45,7 @@ std::string with_plain_amounts(std::string_view resources) {
     entries.push_back(plain_entry(resources.substr(0, end)));
     resources.remove_prefix(std::min(end + 1, resources.size()));
   }
-  return separated(entries, ";");
+  return join_texts(entries, ";");
 }
 
 }  // namespace meseta::planning

@@ -354,7 +354,7 @@ bool Arrangement::add(std::uint32_t agent) {
   bool whole = true;
   for (const std::uint32_t shape : everywhere_) {
     const ClusterState::Shape& wanted = state_.shapes[shape];
-    if (!state_.suits(wanted, agent) || rule_index_.lasting_violation(wanted.kind, agent)) continue;
+    if (!state_.suits(wanted, agent) || rule_index_.static_violation(wanted.kind, agent)) continue;
     whole = put(new_task(shape, agent), agent) && whole;
   }
   return whole;

@@ -183,7 +183,7 @@ void KubeScheduler::refresh() {
 
 bool KubeScheduler::suits(std::uint32_t kind, std::size_t position) {
   Verdicts& known = suits_[cluster_.rule_index().filter_of(kind)];
-  const bool yes = !cluster_.rule_index().lasting_violation(kind, order_[position]);
+  const bool yes = !cluster_.rule_index().static_violation(kind, order_[position]);
   (yes ? known.yes : known.no)[position / FreeBlocks::kBlock] |= FreeBlocks::bit(position);
   return yes;
 }

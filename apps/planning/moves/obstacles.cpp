@@ -116,7 +116,7 @@ std::vector<ObstacleCount> ObstacleCounter::count(std::uint32_t shape) {
     ObstacleTally lasting(cluster_, shape);
     for (std::uint32_t agent = 0; agent < cluster_.state().agents.size(); ++agent) {
       if (!cluster_.open(agent)) continue;
-      const auto violation = cluster_.rule_index().lasting_violation(kind, agent);
+      const auto violation = cluster_.rule_index().static_violation(kind, agent);
       violation ? lasting.count(*violation, agent) : filtered.agents.push_back(agent);
     }
     filtered.obstacles = std::move(lasting).sorted();

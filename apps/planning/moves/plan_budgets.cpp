@@ -73,9 +73,9 @@ std::vector<PlanBudget> plan_budgets(const ClusterState& state,
         kinds.empty() ? "" : label_in_rules(state.rules(kinds.front()), kOrderLabel);
     budgets.push_back({one.name,
                        {kinds.begin(), kinds.end()},
-                       one.away_max,
+                       one.unavailable_max,
                        !order.empty(),
-                       one.away_max == 0 && order == kStartFirst ? 1U : 0U});
+                       one.unavailable_max == 0 && order == kStartFirst ? 1U : 0U});
   }
   add_service_budgets(state, budgets);
   return budgets;

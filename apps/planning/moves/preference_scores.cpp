@@ -106,7 +106,7 @@ const PreferenceScores::Lasting& PreferenceScores::lasting_of(std::uint32_t kind
     for (const placement::PreferredAgents& term : rules.prefers.agents) {
       if (index_.selects(term.all, agent)) add(made.affinity, term.weight);
     }
-    for (const auto& taint : layout.classes[layout.agents[agent].of_class].terms.taints) {
+    for (const auto& taint : layout.classes[layout.agents[agent].class_index].terms.taints) {
       if (taint.effect == placement::Effect::PreferNoSchedule && !tolerates(rules, taint))
         add(made.taints, 1);
     }

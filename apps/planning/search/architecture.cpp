@@ -26,7 +26,7 @@ void avoid_architectures(placement::Rules& rules, const Architectures& avoided) 
       std::ranges::any_of(rules.any_of, names_architecture))
     return;
   rules.constraints.push_back({std::string(kArchitectureLabel), placement::Condition::Kind::In,
-                               true, separated(avoided, ",")});
+                               true, join_texts(avoided, ",")});
 }
 
 std::optional<Architectures> keep_architectures(Scenario& scenario) {

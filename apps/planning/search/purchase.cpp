@@ -90,7 +90,7 @@ class Buyer {
       const ClusterState::Shape& wanted = state_.shapes[shape];
       const auto is_one = [&](std::uint32_t task) { return cluster_.shape_of(task) == shape; };
       if (!state_.suits(wanted, agent) ||
-          cluster_.rule_index().lasting_violation(wanted.kind, agent) ||
+          cluster_.rule_index().static_violation(wanted.kind, agent) ||
           std::ranges::any_of(cluster_.tasks_on(agent), is_one)) {
         return false;
       }

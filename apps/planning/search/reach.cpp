@@ -89,7 +89,7 @@ Reach::Reach(const Arrangement& cluster) {
       for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
         group.has[agent] = cluster.open(agent) && large.sets[size][state.agents[agent].of_class] &&
                            !(minds_cordon && is_cordoned(agent)) && state.suits(shape, agent) &&
-                           !rule_index.lasting_violation(shape.kind, agent);
+                           !rule_index.static_violation(shape.kind, agent);
         if (group.has[agent]) group.agents.push_back(agent);
       }
       found->second =

@@ -151,7 +151,7 @@ Result<std::string> Authority::issue(const std::string& public_key, const Certif
                              {NID_key_usage, "critical,digitalSignature"},
                              {NID_ext_key_usage, "serverAuth,clientAuth"},
                              {NID_authority_key_identifier, "keyid"},
-                             {NID_subject_alt_name, separated(all, ",")}});
+                             {NID_subject_alt_name, join_texts(all, ",")}});
 }
 
 Result<std::string> Authority::sign(std::string_view text) const {

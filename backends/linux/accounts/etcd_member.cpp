@@ -77,7 +77,7 @@ ErrorOr<EtcdMember::Status> EtcdMember::status() const {
       .used_bytes = std::atoll(text_in(*page, "dbSizeInUse").c_str()),
       .revision = text_in(*page, "/header/revision"),
       .has_leader = !text_in(*page, "leader").empty(),
-      .is_full = separated(texts_in(*page, "errors"), " ").find("NOSPACE") != std::string::npos};
+      .is_full = join_texts(texts_in(*page, "errors"), " ").find("NOSPACE") != std::string::npos};
 }
 
 // Right after a member starts, it does not know the cluster version yet. In that case, this returns
@@ -100,7 +100,7 @@ ErrorOr<std::vector<EtcdMember::Entry>> EtcdMember::members() const {
   std::vector<Entry> found;
   for (const Json member : list_in(*page, "members")) {
     found.push_back({text_in(member, "ID"), text_in(member, "name"),
-                     separated(texts_in(member, "peerURLs"), ","), is_set(member, "isLearner")});
+                     join_texts(texts_in(member, "peerURLs"), ","), is_set(member, "isLearner")});
   }
   return found;
 }

@@ -112,11 +112,11 @@ std::string described(const Rights& rights) {
   Names parts;
   for (const GrantedList& list : kGrantedLists) {
     const Names& names = rights.*list.names;
-    if (!names.empty()) parts.push_back(std::string(list.word) + " " + separated(names, ","));
+    if (!names.empty()) parts.push_back(std::string(list.word) + " " + join_texts(names, ","));
   }
   if (rights.privileged) parts.emplace_back("privileged");
   if (rights.private_network) parts.emplace_back("only in the private network");
-  return separated(parts, "; ");
+  return join_texts(parts, "; ");
 }
 
 std::string command_for(const std::string& name, const Rights& rights) {
@@ -124,7 +124,7 @@ std::string command_for(const std::string& name, const Rights& rights) {
   if (rights.role != Role::Team) words.push_back("--" + std::string(name_of(rights.role)));
   for (const GrantedList& list : kGrantedLists) {
     const Names& names = rights.*list.names;
-    if (!names.empty()) words.insert(words.end(), {list.flag, separated(names, ",")});
+    if (!names.empty()) words.insert(words.end(), {list.flag, join_texts(names, ",")});
   }
   if (rights.private_network) words.emplace_back("--private-network");
   if (rights.privileged) words.emplace_back("--privileged");
@@ -137,7 +137,7 @@ Names lost_grants(const Rights& before, const Rights& after) {
     Names names = before.*list.names;
     std::erase_if(names,
                   [&](const std::string& name) { return has_name(after.*list.names, name); });
-    if (!names.empty()) lost.push_back(std::string(list.flag) + " " + separated(names, ","));
+    if (!names.empty()) lost.push_back(std::string(list.flag) + " " + join_texts(names, ","));
   }
   if (before.privileged && !after.privileged) lost.emplace_back("--privileged");
   return lost;

@@ -25,7 +25,7 @@ bool is_remote(const std::string& uri) {
 
 std::string describe_user(const Rights& rights, const std::string& user) {
   if (rights.users.empty()) return "a command without an image runs directly on the machine, which";
-  return "without an image, the account can run tasks only as " + separated(rights.users, " or ") +
+  return "without an image, the account can run tasks only as " + join_texts(rights.users, " or ") +
          "; specify such a user or an image, because running as " + quote_input(user);
 }
 

@@ -54,7 +54,7 @@ std::vector<Quantities::Amount> amounts_of(const TeamLimit& limit) {
 std::string limit_text(const TeamLimit& limit) {
   std::vector<std::string> parts;
   for (const auto& [name, amount] : limit) parts.push_back(name + ":" + to_string(amount));
-  return parts.empty() ? "none" : separated(parts, ";");
+  return parts.empty() ? "none" : join_texts(parts, ";");
 }
 
 }  // namespace meseta::accounts

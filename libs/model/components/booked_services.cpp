@@ -18,7 +18,7 @@ class BookedServices final : public services::AgentRules {
   explicit BookedServices(PlacementLedger& book) : book_(book) {
     const placement::Layout& layout = book.rule_index().layout();
     for (const placement::Layout::Agent& agent : layout.agents) {
-      const placement::Layout::Class& of = layout.classes[agent.of_class];
+      const placement::Layout::Class& of = layout.classes[agent.class_index];
       AgentInfo info = of.info;
       info.hostname = Text(agent.name);
       for (const placement::Label& label : of.terms.labels) {

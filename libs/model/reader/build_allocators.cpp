@@ -24,11 +24,11 @@ std::string build_allocator(const std::string& name, TextPlace place, FileReader
   std::filesystem::path path(name);
   if (!place.overridden())
     path = std::filesystem::path(findings.sources().file).parent_path() / path;
-  path = shortened_path(path);
+  path = normalized_path(path);
   if (const auto text = files.read(path.string()); !text)
     findings.refuse(place, text.error().message);
   std::error_code error;
-  return shortened_path(std::filesystem::absolute(path, error));
+  return normalized_path(std::filesystem::absolute(path, error));
 }
 
 }  // namespace

@@ -27,7 +27,7 @@ CostProfile build_profile(const scenario::Costs& from, FileReader& files,
   if (!place.overridden()) {
     path = std::filesystem::path(findings.sources().file).parent_path() / path;
   }
-  const std::string name = shortened_path(path);
+  const std::string name = normalized_path(path);
   const auto text = files.read(name);
   if (!text) {
     findings.refuse(place, text.error().message + " (profile is default, none or a file)");

@@ -159,8 +159,8 @@ void check_rule_names(const scenario::Scenario& from, const Scenario& built,
 
 }  // namespace
 
-placement::AgentTerms build_agent_settings(const scenario::AgentClass& from,
-                                           const Building& building) {
+placement::AgentProperties build_agent_settings(const scenario::AgentClass& from,
+                                                const Building& building) {
   return {.labels = build_labels(from.labels()),
           .taints = parse_items(from, "taints", from.taints(), placement::parse_taint, building),
           .tasks_max = from.has_tasks_max() ? std::optional(from.tasks_max()) : std::nullopt,

@@ -5,8 +5,8 @@
 
 namespace meseta {
 
-[[nodiscard]] placement::AgentTerms build_agent_settings(const scenario::AgentClass& from,
-                                                         const Building& building);
+[[nodiscard]] placement::AgentProperties build_agent_settings(const scenario::AgentClass& from,
+                                                              const Building& building);
 
 // Adds the placement rules and the disruption budgets to `built`. The frameworks and traces of
 // `built` must already be set, because this function checks that the rule sets that they name

@@ -33,7 +33,7 @@ struct AgentTasks {
   [[nodiscard]] std::vector<std::string> allowed_agents(std::uint32_t kind) const {
     std::vector<std::string> found;
     for (std::uint32_t i = 0; i < rule_index.layout().agents.size(); ++i) {
-      if (rule_index.most(kind, i) > 0) found.push_back(rule_index.layout().agents[i].name);
+      if (rule_index.tasks_max(kind, i) > 0) found.push_back(rule_index.layout().agents[i].name);
     }
     return found;
   }

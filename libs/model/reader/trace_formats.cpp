@@ -213,7 +213,7 @@ std::string TraceSource::path_of(const std::string& file) const {
   if (!building.places.of(from, "dir").overridden()) {
     path = std::filesystem::path(building.findings.sources().file).parent_path() / path;
   }
-  return shortened_path(path / file);
+  return normalized_path(path / file);
 }
 
 const std::vector<TraceFormat>& trace_formats() {

@@ -20,7 +20,7 @@ Fraction fraction_of(Uint128 part, Uint128 whole) {
 std::string to_text(const Measure& measure) {
   if (!measure.present) return "-";
   const std::string sign = measure.value < 0 ? "-" : "";
-  const std::uint64_t size = without_sign(measure.value);
+  const std::uint64_t size = magnitude(measure.value);
   switch (measure.unit) {
     case Measure::Unit::Count:
       return sign + with_separators(size);

@@ -224,9 +224,9 @@ std::string money_table(const Money& money, std::size_t rows_max) {
 std::string deviation_text(std::int64_t recorded, std::int64_t simulated) {
   if (simulated == recorded) return "0 %";
   if (recorded <= 0) return "-";
-  if (simulated / recorded >= 10) return with_separators(without_sign(simulated / recorded)) + " x";
+  if (simulated / recorded >= 10) return with_separators(magnitude(simulated / recorded)) + " x";
   return (simulated < recorded ? "-" : "+") +
-         to_text(fraction_of(without_sign(simulated - recorded), without_sign(recorded)));
+         to_text(fraction_of(magnitude(simulated - recorded), magnitude(recorded)));
 }
 
 std::string services_table(const Summary& summary) {

@@ -24,7 +24,7 @@ struct AgentClass {
   std::string domain;      // The agents' location, as `region/zone/rack`. May be empty.
   // One name for each agent, if a trace supplies the names. Otherwise empty.
   std::vector<std::string> agent_names;
-  placement::AgentTerms terms = {};
+  placement::AgentProperties terms = {};
   // The cost of one agent for one month (kPriceHours), in millionths of the currency.
   std::optional<std::int64_t> price = {};
   // The maximum number of agents of this class that can be obtained.

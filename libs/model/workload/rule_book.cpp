@@ -36,7 +36,7 @@ PlacementLedger::PlacementLedger(placement::Layout layout, std::shared_ptr<TextM
   for (std::uint32_t i = 0; i < all.kinds.size(); ++i) kinds_.insert(Text(all.kinds[i].name), i);
   for (std::uint32_t i = 0; i < all.agents.size(); ++i) {
     named_sites_.insert(Text(all.agents[i].name), i);
-    ++first_sites_[all.agents[i].of_class + 1];
+    ++first_sites_[all.agents[i].class_index + 1];
   }
   std::partial_sum(first_sites_.begin(), first_sites_.end(), first_sites_.begin());
 }
@@ -72,7 +72,7 @@ const std::vector<bool>& PlacementLedger::suitable_sites(std::uint32_t kind) con
   if (suits_.size() <= filter) suits_.resize(filter + std::size_t{1});
   std::vector<bool>& suits = suits_[filter];
   for (auto at = static_cast<std::uint32_t>(suits.size()); at < sites(); ++at)
-    suits.push_back(!rule_index_.lasting_violation(kind, at));
+    suits.push_back(!rule_index_.static_violation(kind, at));
   return suits;
 }
 

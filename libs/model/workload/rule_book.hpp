@@ -44,7 +44,7 @@ class PlacementLedger {
   [[nodiscard]] std::uint32_t sites() const { return first_sites_.back(); }
   [[nodiscard]] std::size_t classes() const { return first_sites_.size() - 1; }
   [[nodiscard]] std::uint32_t class_of(std::uint32_t site) const {
-    return rule_index_.layout().agents[site].of_class;
+    return rule_index_.layout().agents[site].class_index;
   }
 
   void add(std::uint32_t kind, std::uint32_t site);
@@ -55,7 +55,7 @@ class PlacementLedger {
     return !rule_index_.violation(kind, site);
   }
   [[nodiscard]] std::uint32_t most(std::uint32_t kind, std::uint32_t site) const {
-    return rule_index_.most(kind, site);
+    return rule_index_.tasks_max(kind, site);
   }
   // Returns the result of allows() for each site. Sites in a class whose entry in `classes` is
   // false are reported as not allowed.

@@ -21,7 +21,7 @@ void report(const std::string& text) { std::fprintf(stderr, "meseta_jwt: %s\n", 
 
 }  // namespace
 
-std::string KeyFile::about(const std::string& text) const {
+std::string KeyFile::with_file_prefix(const std::string& text) const {
   return options_.parameter + ": " + options_.path + ": " + text;
 }
 
@@ -42,27 +42,27 @@ Result<std::string> KeyFile::read() const {
 Result<void> KeyFile::load() {
   const auto text = read();
   auto keys = text.and_then(options_.parse);
-  if (!keys) return refuse(about(keys.error().message));
-  if (keys->list.empty()) return refuse(about(summary_of(*keys)));
-  if (!keys->skipped.empty()) report(about(summary_of(*keys)));
+  if (!keys) return refuse(with_file_prefix(keys.error().message));
+  if (keys->list.empty()) return refuse(with_file_prefix(summary_of(*keys)));
+  if (!keys->skipped.empty()) report(with_file_prefix(summary_of(*keys)));
   struct stat file {};
   regular_ = stat(options_.path.c_str(), &file) == 0 && S_ISREG(file.st_mode);
-  seen_ = *text;
+  last_content_ = *text;
   keys_ = std::make_shared<const Keys>(*std::move(keys));
   return {};
 }
 
-std::shared_ptr<const Keys> KeyFile::present() {
+std::shared_ptr<const Keys> KeyFile::current_keys() {
   const std::lock_guard lock(mutex_);
   if (!regular_) return keys_;
   const auto text = read();
   const std::string& seen = text ? *text : text.error().message;
-  if (seen == seen_) return keys_;
-  seen_ = seen;
+  if (seen == last_content_) return keys_;
+  last_content_ = seen;
   auto keys = text.and_then(options_.parse);
-  const std::string news = keys ? "reloaded; " + summary_of(*keys)
-                                : keys.error().message + "; the previous keys remain in use";
-  report(about(news));
+  const std::string message = keys ? "reloaded; " + summary_of(*keys)
+                                   : keys.error().message + "; the previous keys remain in use";
+  report(with_file_prefix(message));
   if (keys) keys_ = std::make_shared<const Keys>(*std::move(keys));
   return keys_;
 }

@@ -32,18 +32,18 @@ class KeyFile {
   [[nodiscard]] Result<void> load();
   // Rereads the file and returns the current keys. Reports each change and each new problem on
   // stderr. Several threads may call this function concurrently.
-  [[nodiscard]] std::shared_ptr<const Keys> present();
+  [[nodiscard]] std::shared_ptr<const Keys> current_keys();
 
  private:
   [[nodiscard]] Result<std::string> read() const;
-  [[nodiscard]] std::string about(const std::string& text) const;
+  [[nodiscard]] std::string with_file_prefix(const std::string& text) const;
 
   Options options_;
   // True if the file is a regular file. Other files, such as pipes, are read only once.
   bool regular_ = false;
   std::mutex mutex_;
   // The content of the file when it was last read, or the error message if that read failed.
-  std::string seen_;
+  std::string last_content_;
   std::shared_ptr<const Keys> keys_;
 };
 

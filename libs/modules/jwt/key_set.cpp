@@ -52,11 +52,11 @@ Result<Key> public_key(const char* type, OSSL_PARAM_BLD& parts, std::vector<jwt_
   const Owned<OSSL_PARAM> parameters(OSSL_PARAM_BLD_to_param(&parts), OSSL_PARAM_free);
   const Owned<EVP_PKEY_CTX> context(EVP_PKEY_CTX_new_from_name(nullptr, type, nullptr),
                                     EVP_PKEY_CTX_free);
-  EVP_PKEY* made = nullptr;
+  EVP_PKEY* raw_key = nullptr;
   const bool valid =
       parameters && context && EVP_PKEY_fromdata_init(context.get()) == 1 &&
-      EVP_PKEY_fromdata(context.get(), &made, EVP_PKEY_PUBLIC_KEY, parameters.get()) == 1;
-  const Owned<EVP_PKEY> key(made, EVP_PKEY_free);
+      EVP_PKEY_fromdata(context.get(), &raw_key, EVP_PKEY_PUBLIC_KEY, parameters.get()) == 1;
+  const Owned<EVP_PKEY> key(raw_key, EVP_PKEY_free);
   const Owned<BIO> text(BIO_new(BIO_s_mem()), BIO_free_all);
   if (!valid || !text || PEM_write_bio_PUBKEY(text.get(), key.get()) != 1) {
     ERR_clear_error();
@@ -100,7 +100,7 @@ Result<Key> curve_key(const JsonValue& key, OSSL_PARAM_BLD& parts) {
   return public_key("EC", parts, {curve->algorithm});
 }
 
-Result<Key> key_of_its_type(const JsonValue& key, bool allows_secrets) {
+Result<Key> parse_by_key_type(const JsonValue& key, bool allows_secrets) {
   const std::string type = member(key, "kty");
   const Owned<OSSL_PARAM_BLD> parts(OSSL_PARAM_BLD_new(), OSSL_PARAM_BLD_free);
   if (!parts) return refuse("out of memory");
@@ -127,7 +127,7 @@ bool is_for_signatures(const JsonValue& key) {
 Result<Key> usable_key(const JsonValue& from, std::optional<jwt_alg_t> only) {
   if (!is_for_signatures(from))
     return refuse("expected 'use' to be sig, and 'key_ops' to include verify");
-  auto key = key_of_its_type(from, only.has_value());
+  auto key = parse_by_key_type(from, only.has_value());
   TRY(key);
   const std::string own = member(from, "alg");
   std::erase_if(key->algorithms, [&](jwt_alg_t one) {

@@ -35,7 +35,7 @@ class TokenAuthenticator final : public HttpAuthenticator {
     const bool basic = request.bearer.empty();
     const std::string& token = basic ? request.password : request.bearer;
     if (!looks_like_token(token)) return std::nullopt;
-    auto principal = check_.principal_of(token, *keys_->present(), std::time(nullptr));
+    auto principal = check_.principal_of(token, *keys_->current_keys(), std::time(nullptr));
     TRY(principal);
     if (basic && *principal != request.user) return refuse("the token is for another principal");
     return *std::move(principal);

@@ -34,7 +34,7 @@ bool has_plain_type(jwt_t* token) {
   return type == nullptr || strcasecmp(type, "JWT") == 0;
 }
 
-Result<OwnedToken> verified(const std::string& token, const Keys& keys) {
+Result<OwnedToken> verify_token(const std::string& token, const Keys& keys) {
   const auto header = parse_json(from_base64url(token.substr(0, token.find('.'))));
   const auto id = header_field(header, "kid");
   const jwt_alg_t algorithm = jwt_str_alg(header_field(header, "alg").value_or("").c_str());
@@ -60,7 +60,7 @@ Result<OwnedToken> verified(const std::string& token, const Keys& keys) {
 
 // Verifies the token's signature and returns its claims.
 Result<JsonValue> claims_of(const std::string& token, const Keys& keys) {
-  const auto owned = verified(token, keys);
+  const auto owned = verify_token(token, keys);
   TRY(owned);
   jwt_t* const read = owned->get();
   if (OwnedText(jwt_get_headers_json(read, "crit"), std::free)) {
@@ -85,7 +85,7 @@ bool is_text(const JsonValue* claim, const std::string& text) {
   return claim != nullptr && claim->kind == JsonValue::Kind::String && claim->text == text;
 }
 
-bool is_for(const JsonValue* claim, const std::string& audience) {
+bool has_audience(const JsonValue* claim, const std::string& audience) {
   if (audience.empty() || claim == nullptr) return audience.empty() && claim == nullptr;
   if (claim->kind != JsonValue::Kind::Array) return is_text(claim, audience);
   return std::any_of(claim->items.begin(), claim->items.end(),
@@ -110,7 +110,8 @@ Result<std::string> TokenCheck::principal_of(const std::string& token, const Key
   if (!issuer.empty() && !is_text(claims->find("iss"), issuer)) {
     return refuse("the token is from another issuer");
   }
-  if (!is_for(claims->find("aud"), audience)) return refuse("the token is for another audience");
+  if (!has_audience(claims->find("aud"), audience))
+    return refuse("the token is for another audience");
   const JsonValue* const principal = claims->find(principal_claim);
   if (principal == nullptr || principal->kind != JsonValue::Kind::String ||
       principal->text.empty()) {

@@ -53,16 +53,17 @@ std::optional<ProgramVersion> parse_version(std::string_view text) {
   return at == end ? std::optional(version) : std::nullopt;
 }
 
-Result<void> check_version(const ModuleHead& head, const KnownKind& kind, std::string_view ours) {
+Result<void> check_version(const ModuleHead& head, const KnownKind& kind,
+                           std::string_view own_version) {
   const std::optional<ProgramVersion> built = parse_version(head.program_version);
   if (!built) {
     return refuse("its program version is " + quote_input(head.program_version) +
-                  "; expected one such as " + std::string(ours));
+                  "; expected one such as " + std::string(own_version));
   }
-  const std::optional<ProgramVersion> running = parse_version(ours);
+  const std::optional<ProgramVersion> running = parse_version(own_version);
   CHECK(running.has_value());
   const std::string was = "it was built with Meseta " + std::string(head.program_version);
-  const std::string rebuild = "; build it with Meseta " + std::string(ours);
+  const std::string rebuild = "; build it with Meseta " + std::string(own_version);
   if (built < parse_version(kind.since)) {
     return refuse(was + ", but its kind needs " + std::string(kind.since) + " or later" + rebuild);
   }

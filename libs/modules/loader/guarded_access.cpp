@@ -16,7 +16,8 @@ class GuardedAuthorizer final : public AuthorizationPolicy {
   explicit GuardedAuthorizer(ModuleInstance<AuthorizationPolicy> one) : module_(std::move(one)) {}
 
   [[nodiscard]] Result<bool> permits(const AccessRequest& request) const override {
-    return module_.call_reported("permits()", [&](auto& its) { return its.permits(request); });
+    return module_.call_reported("permits()",
+                                 [&](auto& policy) { return policy.permits(request); });
   }
 
  private:
@@ -53,11 +54,12 @@ class AuthenticatorChain final : public HttpAuthenticator {
   static Found ask(const ModuleInstance<HttpAuthenticator>& one,
                    const AuthenticationRequest& request) {
     Found found;
-    const auto called = one.call_reported("authenticate()", [&](auto& its) -> Result<void> {
-      found = its.authenticate(request);
-      if (!found || !found->has_value() || is_principal(**found)) return {};
-      return refuse("expected a principal of 1 to 1024 bytes without control characters");
-    });
+    const auto called =
+        one.call_reported("authenticate()", [&](auto& authenticator) -> Result<void> {
+          found = authenticator.authenticate(request);
+          if (!found || !found->has_value() || is_principal(**found)) return {};
+          return refuse("expected a principal of 1 to 1024 bytes without control characters");
+        });
     return called ? found : refuse("the authenticator has failed; see the daemon's log");
   }
 

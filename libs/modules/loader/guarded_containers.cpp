@@ -42,22 +42,22 @@ class GuardedContainers : public Interface {
   explicit GuardedContainers(ModuleInstance<Interface> one) : module_(std::move(one)) {}
 
   Result<void> create(const ContainerPlace& container) const final {
-    return module_.call("create()", [&](auto& its) { return its.create(container); });
+    return module_.call("create()", [&](auto& impl) { return impl.create(container); });
   }
   Result<std::optional<std::string>> inspect(const ContainerPlace& container) const final {
-    return module_.call_reported("inspect()", [&](auto& its) { return its.inspect(container); });
+    return module_.call_reported("inspect()", [&](auto& impl) { return impl.inspect(container); });
   }
   Result<void> clean_up(const ContainerPlace& container) const final {
-    return module_.call("clean_up()", [&](auto& its) { return its.clean_up(container); });
+    return module_.call("clean_up()", [&](auto& impl) { return impl.clean_up(container); });
   }
 
  protected:
   template <class Check>
-  [[nodiscard]] auto prepared(const NewContainer& container, Check check) const {
-    auto made = module_.call("prepare()", [&](auto& its) { return its.prepare(container); });
-    if (!made) return made;
-    if (const Result<void> valid = check(*made); !valid) made = tl::unexpected(valid.error());
-    return made;
+  [[nodiscard]] auto prepare_checked(const NewContainer& container, Check check) const {
+    auto setup = module_.call("prepare()", [&](auto& impl) { return impl.prepare(container); });
+    if (!setup) return setup;
+    if (const Result<void> valid = check(*setup); !valid) setup = tl::unexpected(valid.error());
+    return setup;
   }
 
  private:
@@ -69,7 +69,7 @@ class GuardedIsolator final : public GuardedContainers<IsolatorModule> {
   using GuardedContainers::GuardedContainers;
 
   [[nodiscard]] Result<ContainerSetup> prepare(const NewContainer& container) const override {
-    return prepared(container, check_setup);
+    return prepare_checked(container, check_setup);
   }
 };
 
@@ -79,7 +79,7 @@ class GuardedContainerizer final : public GuardedContainers<ContainerizerModule>
 
   [[nodiscard]] Result<std::optional<Launch>> prepare(
       const NewContainer& container) const override {
-    return prepared(container, [](const std::optional<Launch>& launch) {
+    return prepare_checked(container, [](const std::optional<Launch>& launch) {
       return launch ? check_launch(*launch) : Result<void>();
     });
   }

@@ -46,7 +46,7 @@ Result<void> check_attributes(const Attributes& attributes) {
 
 // Returns the entries that a hook has added or changed. Only these are validated, because otherwise
 // a framework could make the hook fail by supplying an invalid entry of its own.
-NamedValues own_part(const NamedValues& before, const NamedValues& after) {
+NamedValues changed_entries(const NamedValues& before, const NamedValues& after) {
   std::set<std::pair<std::string_view, std::string_view>> known;
   for (const NamedValue& each : before) known.emplace(each.name, each.value);
   NamedValues added;
@@ -56,7 +56,7 @@ NamedValues own_part(const NamedValues& before, const NamedValues& after) {
   return added;
 }
 template <class Value>
-const Value& own_part(const Value& /*before*/, const Value& after) {
+const Value& changed_entries(const Value& /*before*/, const Value& after) {
   return after;
 }
 
@@ -84,7 +84,7 @@ class HookChain final : public Hook {
   }
   Result<void> agent_lost(const HookAgent& agent) override {
     for (const auto& each : chain_) {
-      each.call_reported("agent_lost()", [&](Hook& its) { return its.agent_lost(agent); });
+      each.call_reported("agent_lost()", [&](Hook& hook) { return hook.agent_lost(agent); });
     }
     return {};
   }
@@ -95,9 +95,9 @@ class HookChain final : public Hook {
                         const Owner& owner, Value& value, Result<void> (*check)(const Value&)) {
     for (const auto& each : chain_) {
       Value changed = value;
-      const auto done = each.call_reported(function, [&](Hook& its) {
-        const Result<void> own = (its.*change)(owner, changed);
-        return own && changed != value ? check(own_part(value, changed)) : own;
+      const auto done = each.call_reported(function, [&](Hook& hook) {
+        const Result<void> own = (hook.*change)(owner, changed);
+        return own && changed != value ? check(changed_entries(value, changed)) : own;
       });
       if (done) value = std::move(changed);
     }

@@ -27,8 +27,8 @@ class GuardedEstimator final : public ResourceEstimator {
   explicit GuardedEstimator(ModuleInstance<ResourceEstimator> one) : module_(std::move(one)) {}
 
   [[nodiscard]] Result<Quantities> estimate(const AgentLoad& load) override {
-    return module_.call_reported("estimate()", [&](ResourceEstimator& its) {
-      auto lent = its.estimate(load);
+    return module_.call_reported("estimate()", [&](ResourceEstimator& estimator) {
+      auto lent = estimator.estimate(load);
       return lent ? checked_estimate(*std::move(lent), load.total.scalars()) : lent;
     });
   }
@@ -48,8 +48,8 @@ class GuardedController final : public QosController {
   explicit GuardedController(ModuleInstance<QosController> one) : module_(std::move(one)) {}
 
   [[nodiscard]] Result<std::vector<Eviction>> evictions(const AgentLoad& load) override {
-    auto wanted =
-        module_.call_reported("evictions()", [&](auto& its) { return its.evictions(load); });
+    auto wanted = module_.call_reported(
+        "evictions()", [&](auto& controller) { return controller.evictions(load); });
     if (!wanted) return wanted;
     std::erase_if(*wanted, [&](const Eviction& each) {
       if (is_revocable(each.container, load)) return false;

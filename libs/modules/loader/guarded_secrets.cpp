@@ -14,7 +14,8 @@ class GuardedResolver final : public SecretResolver {
   explicit GuardedResolver(ModuleInstance<SecretResolver> one) : module_(std::move(one)) {}
 
   [[nodiscard]] Result<std::string> resolve(const SecretRequest& request) const override {
-    auto value = module_.call("resolve()", [&](auto& its) { return its.resolve(request); });
+    auto value =
+        module_.call("resolve()", [&](auto& resolver) { return resolver.resolve(request); });
     if (value && value->size() > kSecretBytesMax) {
       value = refuse("resolve(): expected at most " + std::to_string(kSecretBytesMax) + " bytes");
     }

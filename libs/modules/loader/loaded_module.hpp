@@ -31,9 +31,9 @@ struct LoadedModule {
     CHECK(is<Interface>());
     const auto function = reinterpret_cast<const Module<Interface>*>(head)->create;
     if (function == nullptr) return refuse("its descriptor has no create()");
-    auto made = call_module("create()", [&] { return function(parameters); });
-    if (made && *made == nullptr) return refuse("create() returned null");
-    return made;
+    auto instance = call_module("create()", [&] { return function(parameters); });
+    if (instance && *instance == nullptr) return refuse("create() returned null");
+    return instance;
   }
 };
 

@@ -30,17 +30,18 @@ class ManifestReader {
  private:
   LibraryRequest library(const JsonValue& from) {
     expect_object(from, "a library", {"file", "name", "modules"});
-    LibraryRequest made{.file = text(from, "file"), .name = text(from, "name")};
-    if (made.file.empty() && made.name.empty()) fail(from, "a library needs a 'file' or a 'name'");
-    for (const JsonValue& item : list(from, "modules")) made.modules.push_back(request(item));
-    return made;
+    LibraryRequest parsed{.file = text(from, "file"), .name = text(from, "name")};
+    if (parsed.file.empty() && parsed.name.empty())
+      fail(from, "a library needs a 'file' or a 'name'");
+    for (const JsonValue& item : list(from, "modules")) parsed.modules.push_back(request(item));
+    return parsed;
   }
 
   ModuleRequest request(const JsonValue& from) {
     expect_object(from, "a module", {"name", "parameters"});
-    ModuleRequest made{.name = text(from, "name")};
-    if (!is_module_name(made.name)) {
-      fail(from, "a module has the name " + quote_input(made.name) +
+    ModuleRequest parsed{.name = text(from, "name")};
+    if (!is_module_name(parsed.name)) {
+      fail(from, "a module has the name " + quote_input(parsed.name) +
                      "; expected its symbol name, made of letters, digits and '_'");
     }
     for (const JsonValue& item : list(from, "parameters")) {
@@ -48,9 +49,9 @@ class ManifestReader {
       if (item.find("key") == nullptr || item.find("value") == nullptr) {
         fail(item, "a parameter needs a 'key' and a 'value'");
       }
-      made.parameters.push_back({text(item, "key"), text(item, "value")});
+      parsed.parameters.push_back({text(item, "key"), text(item, "value")});
     }
-    return made;
+    return parsed;
   }
 
   void expect_object(const JsonValue& value, const std::string& what,

@@ -45,24 +45,24 @@ ModuleFailed warn_once(std::string (*sentence)(const std::string&, const std::st
     std::mutex mutex;
     std::set<std::string> names;
   };
-  return
-      [sentence, told = std::make_shared<Told>()](const std::string& name, const std::string& why) {
-        const std::scoped_lock lock(told->mutex);
-        if (!told->names.insert(name).second) return;
-        std::fprintf(stderr, "meseta: warning: %s\n", sentence(name, why).c_str());
-      };
+  return [sentence, warned = std::make_shared<Told>()](const std::string& name,
+                                                       const std::string& why) {
+    const std::scoped_lock lock(warned->mutex);
+    if (!warned->names.insert(name).second) return;
+    std::fprintf(stderr, "meseta: warning: %s\n", sentence(name, why).c_str());
+  };
 }
 
 // Creates and destroys one object of the module, if the module implements one of the listed
 // interfaces.
 template <class... Interface>
 Result<void> create_once(const Modules& modules, const LoadedModule& loaded) {
-  Result<void> made;
+  Result<void> outcome;
   const auto create = [&]<class One>(const One*) {
-    if (loaded.is<One>()) made = modules.create<One>(loaded.name).map([](const auto&) {});
+    if (loaded.is<One>()) outcome = modules.create<One>(loaded.name).map([](const auto&) {});
   };
   (create(static_cast<const Interface*>(nullptr)), ...);
-  return made;
+  return outcome;
 }
 
 }  // namespace
@@ -207,9 +207,9 @@ Result<std::vector<ModuleInstance<AnonymousModule>>> Modules::start_anonymous() 
   std::vector<ModuleInstance<AnonymousModule>> started;
   for (const auto& [name, loaded] : modules_) {
     if (!loaded.is<AnonymousModule>()) continue;
-    auto made = create<AnonymousModule>(name);
-    TRY(made);
-    started.push_back(*std::move(made));
+    auto instance = create<AnonymousModule>(name);
+    TRY(instance);
+    started.push_back(*std::move(instance));
   }
   return started;
 }

@@ -17,7 +17,8 @@ namespace {
 
 // Opens a standard library with `open`, and pushes a new table with only the named fields of that
 // library.
-void push_part(lua_State* state, lua_CFunction open, std::initializer_list<const char*> names) {
+void push_library_subset(lua_State* state, lua_CFunction open,
+                         std::initializer_list<const char*> names) {
   lua_newtable(state);
   lua_pushcfunction(state, open);
   lua_call(state, 0, 1);
@@ -48,7 +49,7 @@ int next_pair(lua_State* state) {
 int sorted_pairs(lua_State* state) {
   luaL_checktype(state, 1, LUA_TTABLE);
   lua_settop(state, 1);
-  LateFacts::complete(state, 1);
+  LazyAgentFacts::complete(state, 1);
   std::vector<std::variant<lua_Integer, std::string_view>> keys;
   for (lua_pushnil(state); lua_next(state, 1) != 0; lua_pop(state, 1)) {
     if (lua_isinteger(state, -2) != 0) {
@@ -112,19 +113,19 @@ void set_string_methods(lua_State* state) {
 }  // namespace
 
 void push_globals(lua_State* state) {
-  push_part(state, luaopen_base,
-            {"assert", "error", "ipairs", "select", "tonumber", "tostring", "type"});
+  push_library_subset(state, luaopen_base,
+                      {"assert", "error", "ipairs", "select", "tonumber", "tostring", "type"});
   lua_pushcfunction(state, sorted_pairs);
   lua_setfield(state, -2, "pairs");
   push_ratio_function(state);
   lua_setfield(state, -2, "ratio");
-  push_part(state, luaopen_math,
-            {"abs", "ceil", "floor", "fmod", "huge", "max", "min", "sqrt", "tointeger"});
+  push_library_subset(state, luaopen_math,
+                      {"abs", "ceil", "floor", "fmod", "huge", "max", "min", "sqrt", "tointeger"});
   lua_setfield(state, -2, "math");
-  push_part(state, luaopen_table, {"concat", "insert", "remove", "unpack"});
+  push_library_subset(state, luaopen_table, {"concat", "insert", "remove", "unpack"});
   charge_table_functions(state);
   lua_setfield(state, -2, "table");
-  push_part(state, luaopen_string, {"byte", "format", "len", "lower", "sub", "upper"});
+  push_library_subset(state, luaopen_string, {"byte", "format", "len", "lower", "sub", "upper"});
   set_string_methods(state);
   lua_setfield(state, -2, "string");
 }

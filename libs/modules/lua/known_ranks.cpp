@@ -34,11 +34,11 @@ std::uint32_t number_in(Lookup<Key, std::uint32_t, Hash>& numbers, const Key& ke
 
 }  // namespace
 
-std::size_t KnownRanks::Hash::operator()(const AgentFacts& facts) const {
+std::size_t AgentRankCache::Hash::operator()(const AgentFacts& facts) const {
   return LookupHash{}(facts.hostname);
 }
 
-std::size_t KnownRanks::Hash::operator()(const Agent& agent) const {
+std::size_t AgentRankCache::Hash::operator()(const Agent& agent) const {
   FieldHash hash{agent.facts};
   Quantities::visit_fields(agent.total, hash);
   Quantities::visit_fields(agent.free, hash);
@@ -46,14 +46,14 @@ std::size_t KnownRanks::Hash::operator()(const Agent& agent) const {
   return LookupHash::mix(hash.sum);
 }
 
-std::size_t KnownRanks::Hash::operator()(const Task& task) const {
+std::size_t AgentRankCache::Hash::operator()(const Task& task) const {
   FieldHash hash{task.cards};
   const Quantities needs = task.resources.scalars();
   Quantities::visit_fields(needs, hash);
   return LookupHash::mix(hash.sum);
 }
 
-std::uint32_t KnownRanks::number_of(const PolicyTask* task) {
+std::uint32_t AgentRankCache::number_of(const PolicyTask* task) {
   if (task == nullptr) return 0;
   if (latest_task_number_ == 0 || latest_task_.resources != task->resources ||
       latest_task_.cards != task->cards) {
@@ -63,7 +63,7 @@ std::uint32_t KnownRanks::number_of(const PolicyTask* task) {
   return latest_task_number_;
 }
 
-std::uint64_t KnownRanks::key_of(const Question& question) {
+std::uint64_t AgentRankCache::key_of(const Inputs& question) {
   const Agent agent{question.total, question.free.scalars(), question.free.cards(),
                     question.facts == nullptr ? 0 : number_in(facts_, *question.facts)};
   if (latest_agent_number_ == 0 || latest_agent_ != agent) {
@@ -73,14 +73,14 @@ std::uint64_t KnownRanks::key_of(const Question& question) {
   return std::uint64_t{latest_agent_number_} << 32U | number_of(question.task);
 }
 
-const Rank* KnownRanks::find(const Question& question) {
-  const std::uint32_t* const place = places_.find(key_of(question));
+const Rank* AgentRankCache::find(const Inputs& question) {
+  const std::uint32_t* const place = rank_indexes_.find(key_of(question));
   return place == nullptr ? nullptr : &ranks_[*place];
 }
 
-void KnownRanks::add(const Question& question, const Rank& rank) {
-  if (ranks_.size() == ranks_max_) *this = KnownRanks(ranks_max_);
-  places_.insert(key_of(question), static_cast<std::uint32_t>(ranks_.size()));
+void AgentRankCache::add(const Inputs& question, const Rank& rank) {
+  if (ranks_.size() == ranks_max_) *this = AgentRankCache(ranks_max_);
+  rank_indexes_.insert(key_of(question), static_cast<std::uint32_t>(ranks_.size()));
   ranks_.push_back(rank);
 }
 

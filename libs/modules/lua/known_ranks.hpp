@@ -1,4 +1,4 @@
-// KnownRanks caches the ranks that a script has given to agents, keyed by the inputs that the
+// AgentRankCache caches the ranks that a script has given to agents, keyed by the inputs that the
 // script saw.
 //
 // Agents that look the same to the script share their ranks. An agent that has changed has a
@@ -15,9 +15,9 @@
 
 namespace meseta::lua {
 
-class KnownRanks {
+class AgentRankCache {
  public:
-  struct Question {
+  struct Inputs {
     const AgentFacts* facts;  // The agent's facts, or null if the rank does not depend on them.
     const Quantities& total;
     const Resources& free;
@@ -25,12 +25,12 @@ class KnownRanks {
   };
 
   // `ranks_max` must be at least 1.
-  explicit KnownRanks(std::size_t ranks_max) : ranks_max_(ranks_max) {}
+  explicit AgentRankCache(std::size_t ranks_max) : ranks_max_(ranks_max) {}
 
   // Returns the cached rank for these inputs, or null if there is none. The pointer is valid until
   // the next call of add().
-  [[nodiscard]] const Rank* find(const Question& question);
-  void add(const Question& question, const Rank& rank);
+  [[nodiscard]] const Rank* find(const Inputs& question);
+  void add(const Inputs& question, const Rank& rank);
 
  private:
   struct Agent {
@@ -59,7 +59,7 @@ class KnownRanks {
   // These functions look up the numbers that identify a task, an agent and its facts, and assign a
   // new number to each value that they have not seen. Numbers begin at 1, and 0 stands for null.
   std::uint32_t number_of(const PolicyTask* task);
-  std::uint64_t key_of(const Question& question);
+  std::uint64_t key_of(const Inputs& question);
 
   std::size_t ranks_max_;
   Lookup<AgentFacts, std::uint32_t, Hash> facts_;
@@ -72,7 +72,7 @@ class KnownRanks {
   Task latest_task_;
   std::uint32_t latest_task_number_ = 0;
   // The index in `ranks_` for each pair of agent number and task number.
-  Lookup<std::uint64_t, std::uint32_t> places_;
+  Lookup<std::uint64_t, std::uint32_t> rank_indexes_;
   std::vector<Rank> ranks_;
 };
 

@@ -8,24 +8,24 @@ namespace meseta::lua {
 
 namespace {
 
-// The field of the metatable that holds LateFacts::deliver().
+// The field of the metatable that holds LazyAgentFacts::deliver().
 constexpr const char* kDeliver = "deliver";
 
 int get_completed(lua_State* state) {
-  LateFacts::complete(state, 1);
+  LazyAgentFacts::complete(state, 1);
   lua_rawget(state, 1);
   return 1;
 }
 
 int set_completed(lua_State* state) {
-  LateFacts::complete(state, 1);
+  LazyAgentFacts::complete(state, 1);
   lua_settable(state, 1);
   return 0;
 }
 
 }  // namespace
 
-void LateFacts::promise(lua_State* state, const AgentFacts& facts) {
+void LazyAgentFacts::attach(lua_State* state, const AgentFacts& facts) {
   facts_ = &facts;
   if (lua_rawgetp(state, LUA_REGISTRYINDEX, this) == LUA_TNIL) {
     lua_pop(state, 1);
@@ -43,17 +43,17 @@ void LateFacts::promise(lua_State* state, const AgentFacts& facts) {
   lua_setmetatable(state, -2);
 }
 
-bool LateFacts::withdraw() {
+bool LazyAgentFacts::detach() {
   facts_ = nullptr;
   return std::exchange(delivered_, false);
 }
 
-void LateFacts::complete(lua_State* state, int index) {
+void LazyAgentFacts::complete(lua_State* state, int index) {
   if (luaL_callmeta(state, index, kDeliver) != 0) lua_pop(state, 1);
 }
 
-int LateFacts::deliver(lua_State* state) {
-  LateFacts& self = *static_cast<LateFacts*>(lua_touserdata(state, lua_upvalueindex(1)));
+int LazyAgentFacts::deliver(lua_State* state) {
+  LazyAgentFacts& self = *static_cast<LazyAgentFacts*>(lua_touserdata(state, lua_upvalueindex(1)));
   lua_pushnil(state);
   lua_setmetatable(state, 1);
   // The facts were withdrawn, because the call that received this table has failed.

@@ -1,5 +1,5 @@
-// LateFacts detects whether a call of a script reads the facts of its agent, by adding the facts to
-// the agent's table only on demand.
+// LazyAgentFacts detects whether a call of a script reads the facts of its agent, by adding the
+// facts to the agent's table only on demand.
 //
 // The facts are the fields `hostname`, `region`, `zone` and `attributes`. They are added when the
 // script reads a field that the table lacks, adds a field to the table, or calls pairs() on it. The
@@ -13,18 +13,18 @@ namespace meseta::lua {
 
 // Lua stores the address of this object, so the object must live as long as the script can be
 // called.
-class LateFacts {
+class LazyAgentFacts {
  public:
-  LateFacts() = default;
-  LateFacts(const LateFacts&) = delete;
-  LateFacts& operator=(const LateFacts&) = delete;
+  LazyAgentFacts() = default;
+  LazyAgentFacts(const LazyAgentFacts&) = delete;
+  LazyAgentFacts& operator=(const LazyAgentFacts&) = delete;
 
   // Arranges for the table at the top of the stack to receive `facts` on demand. Only one table at
   // a time can wait for its facts.
-  void promise(lua_State* state, const AgentFacts& facts);
-  // Cancels promise(), and returns true if the table has received the facts. Call this before the
+  void attach(lua_State* state, const AgentFacts& facts);
+  // Cancels attach(), and returns true if the table has received the facts. Call this before the
   // facts are destroyed.
-  bool withdraw();
+  bool detach();
 
   // Adds the facts to the table at this stack index now, if that table is still waiting for them.
   static void complete(lua_State* state, int index);

@@ -57,7 +57,7 @@ void Script::stop(lua_State* state, lua_Debug* /*event*/) {
   lua_error(state);
 }
 
-std::string Script::place_of(const Function& function) const {
+std::string Script::error_prefix(const Function& function) const {
   return path_ + ":" + std::to_string(function.line) + ": " + function.name + " ";
 }
 
@@ -68,9 +68,9 @@ Result<void> Script::protect(const Function& about, lua_CFunction call, void* bo
   lua_pushlightuserdata(state_, body);
   const int status = lua_pcall(state_, 1, 0, 0);
   if (status == LUA_OK) return {};
-  std::string message = place_of(about) + "raised an error that is not a string";
+  std::string message = error_prefix(about) + "raised an error that is not a string";
   if (status == LUA_ERRMEM) {
-    message = place_of(about) + "needs more than " + std::to_string(limits_.memory_bytes_max) +
+    message = error_prefix(about) + "needs more than " + std::to_string(limits_.memory_bytes_max) +
               " bytes; keep less data, or raise memory_bytes_max";
   } else if (lua_type(state_, -1) == LUA_TSTRING) {
     message = lua_tostring(state_, -1);
@@ -116,7 +116,7 @@ Result<Script::Function> Script::function(const char* name) {
     lua_pushvalue(state, -1);
     lua_getinfo(state, ">Su", &about);
     found.line = about.linedefined;
-    found.takes_two = about.nparams >= 2 || about.isvararg != 0;
+    found.takes_two_args = about.nparams >= 2 || about.isvararg != 0;
     found.reference = luaL_ref(state, LUA_REGISTRYINDEX);
   });
   TRY(looked);

@@ -34,7 +34,7 @@ class Script {
     const char* name = "the script";
     int reference = LUA_NOREF;  // The function's reference in the Lua registry.
     int line = 1;
-    bool takes_two = true;  // True if the function can read a second argument.
+    bool takes_two_args = true;  // True if the function can read a second argument.
 
     explicit operator bool() const { return reference != LUA_NOREF; }
   };
@@ -59,7 +59,7 @@ class Script {
   static void charge(lua_State* state, std::size_t entries);
 
   // Returns the prefix `PATH:LINE: NAME ` for error messages about the function.
-  [[nodiscard]] std::string place_of(const Function& function) const;
+  [[nodiscard]] std::string error_prefix(const Function& function) const;
 
  private:
   Script(std::string path, const ScriptLimits& limits);

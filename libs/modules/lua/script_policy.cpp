@@ -27,11 +27,11 @@ struct Functions {
 
 // The cached results of rank_agent. They are valid as long as the script's state still matches the
 // snapshot.
-struct Memory {
-  Memory(Snapshot taken, std::size_t ranks_max) : snapshot(std::move(taken)), ranks(ranks_max) {}
+struct RankCache {
+  RankCache(Snapshot taken, std::size_t ranks_max) : snapshot(std::move(taken)), ranks(ranks_max) {}
 
   Snapshot snapshot;
-  KnownRanks ranks;
+  AgentRankCache ranks;
   // True once a call has read its agent's facts. The facts are then part of the cache key.
   bool with_facts = false;
 };
@@ -44,7 +44,7 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
     // If the script has no memory left for the snapshot, it runs without the cache.
     std::ignore = script_->protect(functions.rank_agent, [&](lua_State* state) {
       std::optional<Snapshot> snapshot = Snapshot::of(state, functions.rank_agent.reference);
-      if (snapshot) memory_ = std::make_unique<Memory>(*std::move(snapshot), ranks_max);
+      if (snapshot) cache_ = std::make_unique<RankCache>(*std::move(snapshot), ranks_max);
     });
   }
 
@@ -68,22 +68,22 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
 
   Result<Rank> rank_agent(const PolicyAgent& agent, const Resources& free,
                           const PolicyTask* task) override {
-    if (!functions_.rank_agent.takes_two) task = nullptr;
-    if (memory_ && std::exchange(called_, false)) {
+    if (!functions_.rank_agent.takes_two_args) task = nullptr;
+    if (cache_ && std::exchange(called_, false)) {
       const auto compared = script_->protect(functions_.rank_agent, [&](lua_State* state) {
-        if (!memory_->snapshot.current(state)) memory_.reset();
+        if (!cache_->snapshot.is_current(state)) cache_.reset();
       });
       TRY(compared);
     }
-    if (!memory_) {
+    if (!cache_) {
       return rank(functions_.rank_agent, [&](lua_State* state) {
         push_agent_amounts(state, agent.total, free);
         set_facts(state, agent.facts);
         push_task(state, task);
       });
     }
-    const Rank* const known = memory_->ranks.find(question(agent, free, task));
-    return known != nullptr ? *known : rank_and_keep(agent, free, task);
+    const Rank* const known = cache_->ranks.find(cache_inputs(agent, free, task));
+    return known != nullptr ? *known : rank_and_cache(agent, free, task);
   }
 
   Result<bool> admits(const Text& role, const Text& framework, const PolicyAgent& agent) override {
@@ -95,7 +95,7 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
       push_framework(state, role, framework);
       push_agent(state, agent);
       lua_call(state, 2, 1);
-      if (!lua_isboolean(state, -1)) wrong_result(state, function, -1, "true or false");
+      if (!lua_isboolean(state, -1)) raise_wrong_type(state, function, -1, "true or false");
       admitted = lua_toboolean(state, -1) != 0;
     });
     TRY(called);
@@ -128,31 +128,31 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
     return rank;
   }
 
-  [[nodiscard]] KnownRanks::Question question(const PolicyAgent& agent, const Resources& free,
-                                              const PolicyTask* task) const {
-    return {memory_->with_facts ? &agent.facts : nullptr, agent.total, free, task};
+  [[nodiscard]] AgentRankCache::Inputs cache_inputs(const PolicyAgent& agent, const Resources& free,
+                                                    const PolicyTask* task) const {
+    return {cache_->with_facts ? &agent.facts : nullptr, agent.total, free, task};
   }
 
-  Result<Rank> rank_and_keep(const PolicyAgent& agent, const Resources& free,
-                             const PolicyTask* task) {
+  Result<Rank> rank_and_cache(const PolicyAgent& agent, const Resources& free,
+                              const PolicyTask* task) {
     Rank rank;
     bool unchanged = false;
     const auto called = script_->protect(functions_.rank_agent, [&](lua_State* state) {
       push_agent_amounts(state, agent.total, free);
-      late_facts_.promise(state, agent.facts);
+      late_facts_.attach(state, agent.facts);
       const int table = lua_gettop(state);
       push_task(state, task);
       rank = call(state, functions_.rank_agent);
-      unchanged = memory_->snapshot.current(state);
+      unchanged = cache_->snapshot.is_current(state);
       // The script has changed its state, and may have stored the agent's table. So the table gets
       // its facts while they are still available.
-      if (!unchanged) LateFacts::complete(state, table);
+      if (!unchanged) LazyAgentFacts::complete(state, table);
     });
-    memory_->with_facts = late_facts_.withdraw() || memory_->with_facts;
+    cache_->with_facts = late_facts_.detach() || cache_->with_facts;
     if (unchanged) {
-      memory_->ranks.add(question(agent, free, task), rank);
+      cache_->ranks.add(cache_inputs(agent, free, task), rank);
     } else {
-      memory_.reset();
+      cache_.reset();
     }
     TRY(called);
     return rank;
@@ -170,12 +170,12 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
     if (results < 1 || results > static_cast<int>(Rank::kKeys)) {
       luaL_checkstack(state, 2, nullptr);
       luaL_error(state, "%sreturned %d values; expected 1 to %d",
-                 script_->place_of(function).c_str(), results, static_cast<int>(Rank::kKeys));
+                 script_->error_prefix(function).c_str(), results, static_cast<int>(Rank::kKeys));
     }
     Rank rank;
     for (int i = 0; i < results; ++i) {
       const std::optional<Ratio> key = to_ratio(state, below + 1 + i);
-      if (!key) wrong_result(state, function, below + 1 + i, "a number or a ratio");
+      if (!key) raise_wrong_type(state, function, below + 1 + i, "a number or a ratio");
       rank.keys[i] = key.value_or(Ratio{});
     }
     lua_settop(state, below);
@@ -183,10 +183,10 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
   }
 
   // Raises a Lua error that says that the function's result at `index` has the wrong type.
-  void wrong_result(lua_State* state, const Script::Function& function, int index,
-                    const char* expected) const {
+  void raise_wrong_type(lua_State* state, const Script::Function& function, int index,
+                        const char* expected) const {
     const bool is_nan = lua_type(state, index) == LUA_TNUMBER && !to_ratio(state, index);
-    luaL_error(state, "%sreturned a %s value; expected %s", script_->place_of(function).c_str(),
+    luaL_error(state, "%sreturned a %s value; expected %s", script_->error_prefix(function).c_str(),
                is_nan ? "NaN" : luaL_typename(state, index), expected);
   }
 
@@ -195,10 +195,10 @@ class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
   // The cluster total that the Lua table stored under kCluster contains.
   std::optional<Quantities> cluster_;
   // The cache of ranks. If null, the script's rank_agent is called every time.
-  std::unique_ptr<Memory> memory_;
+  std::unique_ptr<RankCache> cache_;
   // True if a function of the script has run since the snapshot was last compared.
   bool called_ = false;
-  LateFacts late_facts_;
+  LazyAgentFacts late_facts_;
 };
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace {
 // upvalue if that is a function. Stops and returns false as soon as `visit` returns false. Pops the
 // table or function.
 template <class Visit>
-bool all_held(lua_State* state, Visit visit) {
+bool visit_contents(lua_State* state, Visit visit) {
   const int holder = lua_gettop(state);
   bool all = true;
   if (lua_istable(state, holder)) {
@@ -77,7 +77,7 @@ std::optional<Snapshot> Snapshot::of(lua_State* state, int function) {
   // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
   for (std::size_t i = 0; i < snapshot.holders_.size(); ++i) {
     lua_rawgeti(state, kept, snapshot.holders_[i].position);
-    const bool fits = all_held(state, [&](int index) {
+    const bool fits = visit_contents(state, [&](int index) {
       snapshot.values_.push_back(keep(index));
       return snapshot.values_.size() <= kValuesMax;
     });
@@ -87,19 +87,19 @@ std::optional<Snapshot> Snapshot::of(lua_State* state, int function) {
     }
     snapshot.holders_[i].end = snapshot.values_.size();
   }
-  snapshot.kept_ = luaL_ref(state, LUA_REGISTRYINDEX);
+  snapshot.values_ref_ = luaL_ref(state, LUA_REGISTRYINDEX);
   return snapshot;
 }
 
-bool Snapshot::current(lua_State* state) const {
-  lua_rawgeti(state, LUA_REGISTRYINDEX, kept_);
+bool Snapshot::is_current(lua_State* state) const {
+  lua_rawgeti(state, LUA_REGISTRYINDEX, values_ref_);
   std::size_t next = 0;
   const bool same = std::all_of(holders_.begin(), holders_.end(), [&](const Holder& holder) {
     lua_rawgeti(state, -1, holder.position);
     const auto unchanged = [&](int index) {
       return next < holder.end && values_[next++] == value_at(state, index);
     };
-    return all_held(state, unchanged) && next == holder.end;
+    return visit_contents(state, unchanged) && next == holder.end;
   });
   lua_pop(state, 1);
   return same;

@@ -3,8 +3,8 @@
 //
 // This state consists of the function's upvalues, the globals if the function uses any, the methods
 // of strings, and everything that is reachable from these tables and functions. As long as
-// current() is true, the function gives equal results for equal arguments. A call after which
-// current() is still true has had no side effects.
+// is_current() is true, the function gives equal results for equal arguments. A call after which
+// is_current() is still true has had no side effects.
 #pragma once
 
 #include <cstddef>
@@ -28,7 +28,7 @@ class Snapshot {
 
   // Returns true if nothing has changed since the snapshot was taken. A table counts as changed
   // even if only its iteration order has changed.
-  [[nodiscard]] bool current(lua_State* state) const;
+  [[nodiscard]] bool is_current(lua_State* state) const;
 
  private:
   struct Value {
@@ -42,7 +42,7 @@ class Snapshot {
   // A value that contains other values: a table, or a function with upvalues.
   struct Holder {
     Value value;
-    lua_Integer position = 0;  // The index of the holder in the Lua list `kept_`.
+    lua_Integer position = 0;  // The index of the holder in the Lua list `values_ref_`.
     std::size_t end = 0;       // The index in `values_` just after this holder's last value.
   };
 
@@ -52,7 +52,7 @@ class Snapshot {
   std::vector<Value> values_;
   // The registry reference of a Lua list with all recorded values. The list keeps them alive, so
   // that no new object can reuse one of their addresses.
-  int kept_ = LUA_NOREF;
+  int values_ref_ = LUA_NOREF;
 };
 
 }  // namespace meseta::lua

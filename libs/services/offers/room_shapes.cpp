@@ -198,11 +198,11 @@ void DemandShapes::add_unbound(Need& need, const TaskSpec& task, std::uint32_t c
   for (const auto& [id, agent] : agents_) {
     if (!has_agent_list_ || unable.contains(id) || !meets(conditions, *agent)) continue;
     const std::string place = property_of(*agent, task.spread).value_or("");
-    fewest = std::min(fewest, counts.places.staying.in(counts.places.number(place)));
+    fewest = std::min(fewest, counts.places.staying.members_in(counts.places.number(place)));
   }
   for (const auto& [place, number] : counts.places.numbers) {
     const bool closed = counts.is_full(task, number);
-    if (counts.places.staying.in(number) > fewest && !closed)
+    if (counts.places.staying.members_in(number) > fewest && !closed)
       conditions.push_back(other_than(task.spread, place));
   }
   groups = groups_for(need, conditions, unable, now);

@@ -121,7 +121,7 @@ struct PlainDrain {
         if (agents[other] == kNowhere && std::ranges::binary_search(kinds, shape(other).kind))
           ++away;
       }
-      if (++budgets > 1 || away >= budget.away_max) return false;
+      if (++budgets > 1 || away >= budget.unavailable_max) return false;
     }
     return rules(task).replaced;
   }

@@ -121,7 +121,7 @@ Result<std::string> add_account(MasterQuery& master, const Flags& flags) {
   TRY(account_answer(master, master.call("/accounts/set", body)));
   const accounts::Names lost = *before ? lost_grants(**before, *rights) : accounts::Names();
   if (!lost.empty()) {
-    complain(without_controls(flags.argument() + " no longer has " + separated(lost, ", ") +
+    complain(without_controls(flags.argument() + " no longer has " + join_texts(lost, ", ") +
                               "; to undo that, run `" + command_for(flags.argument(), **before) +
                               "`"));
   }

@@ -82,7 +82,7 @@ Result<FirstContact> contact_cluster(const accounts::Token& token) {
     if (contact) return contact;
     errors.push_back(contact.error().message);
   }
-  return refuse("cannot reach any master listed in the token: " + separated(errors, "; "));
+  return refuse("cannot reach any master listed in the token: " + join_texts(errors, "; "));
 }
 
 }  // namespace meseta::cli

@@ -50,7 +50,7 @@ Result<std::string> redeem_into(const accounts::MachineFolder& draft, const NewL
     return refuse("the master did not return an account name");
   TRY(draft.write("credential.json", credential_text(account, secret)));
   TRY(draft.write("secret", secret));
-  TRY(draft.write("masters", separated(asked.token.masters, ",") + "\n"));
+  TRY(draft.write("masters", join_texts(asked.token.masters, ",") + "\n"));
   if (asked.keeps_address) TRY(draft.write("address", contact->master + "\n"));
   const std::vector<std::string> spaces = texts_in(*self, "namespaces");
   const std::string space = asked.space.empty() && !spaces.empty() ? spaces.front() : asked.space;
@@ -114,7 +114,7 @@ Result<void> add_master(const std::string& login, const std::string& address) {
   std::erase(masters, address);
   masters.insert(masters.begin(), address);
   masters.resize(std::min(masters.size(), kAddressesMax));
-  return accounts::MachineFolder(login).write("masters", separated(masters, ",") + "\n");
+  return accounts::MachineFolder(login).write("masters", join_texts(masters, ",") + "\n");
 }
 
 Result<void> switch_login(const std::string& login) {

@@ -18,7 +18,7 @@ namespace {
 // Formats the principals or the objects of an ACL, for example as `alice,bob`, `ANY` or `NONE`.
 std::string acl_side(Json side) {
   const std::vector<std::string> values = texts_in(side, "values");
-  return values.empty() ? text_in(side, "type") : separated(values, ",");
+  return values.empty() ? text_in(side, "type") : join_texts(values, ",");
 }
 
 Result<std::string> list_acls(MasterQuery& master, const Flags& flags) {

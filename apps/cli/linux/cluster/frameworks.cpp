@@ -16,7 +16,7 @@ std::vector<std::string> row_of_framework(Json framework, const std::string& sta
   return {text_in(framework, "name"),
           text_in(framework, "id"),
           text_in(framework, "user"),
-          separated(texts_in(framework, "roles"), ","),
+          join_texts(texts_in(framework, "roles"), ","),
           state,
           std::to_string(list_in(framework, "tasks").size() + reachable_tasks(framework)),
           readable_number(number_in(used, "cpus")),

@@ -31,7 +31,7 @@ Result<std::vector<std::string>> listed_names(const std::string& text) {
 std::string first_names(std::vector<std::string> names, std::size_t count) {
   constexpr std::size_t kShownMax = 10;
   if (names.size() > kShownMax) names.resize(kShownMax);
-  return separated(names, ", ") +
+  return join_texts(names, ", ") +
          (count > names.size() ? " and " + std::to_string(count - names.size()) + " more" : "");
 }
 

@@ -102,7 +102,7 @@ void remember_masters(const std::string& login, const HttpResponse& answer) {
     std::erase(*masters, own);
     masters->insert(masters->begin(), own);
   }
-  const std::string text = separated(*masters, ",");
+  const std::string text = join_texts(*masters, ",");
   if (text != login_text(login, "masters"))
     static_cast<void>(write_file(login + "/masters", text + "\n"));
 }

@@ -62,7 +62,7 @@ Result<std::vector<std::string>> pages_of_masters(const MasterFinder& finder) {
       if (page) end = std::min(end, std::chrono::steady_clock::now() + kOtherMastersPatience);
     }
   }
-  if (pages.empty()) return refuse("cannot list the masters: " + separated(errors, "; "));
+  if (pages.empty()) return refuse("cannot list the masters: " + join_texts(errors, "; "));
   return pages;
 }
 
@@ -106,7 +106,7 @@ std::string notes_on_master(Json master) {
   if (const std::string why = text_in(master, "obstacle"); !why.empty()) {
     notes.push_back((is_set(master, "can_write") ? "" : "cannot write: ") + why);
   }
-  return notes.empty() ? "-" : separated(notes, "; ");
+  return notes.empty() ? "-" : join_texts(notes, "; ");
 }
 
 int list_masters(const Flags& flags) {

@@ -39,7 +39,7 @@ std::string quota_text(Json config, std::string_view key) {
     amounts.push_back(name + ":" + to_string(Quantity{milli}));
   }
   std::sort(amounts.begin(), amounts.end());
-  return amounts.empty() ? "-" : separated(amounts, ";");
+  return amounts.empty() ? "-" : join_texts(amounts, ";");
 }
 
 // Formats the lent or borrowed amounts in a role's quota from the /roles page, such as
@@ -50,7 +50,7 @@ std::string loan_text(Json quota, std::string_view key) {
     const Quantity quantity{std::llround(number_in(amount, "") * 1000)};
     if (quantity != Quantity{}) amounts.push_back(name + ":" + to_string(quantity));
   }
-  return amounts.empty() ? "-" : separated(amounts, ";");
+  return amounts.empty() ? "-" : join_texts(amounts, ";");
 }
 
 // Returns a line that explains why a role with `lend` is not lending at the moment, or an empty
@@ -64,7 +64,7 @@ std::string lending_note(Json quota) {
   for (const Json one : list_in(quota, "lending_paused_by"))
     names.push_back("'" + text_in(one, "name") + "'");
   return report_line(begin + "while a framework takes offers without a demand" +
-                     (names.empty() ? "" : ": ") + separated(names, ", ") + ".");
+                     (names.empty() ? "" : ": ") + join_texts(names, ", ") + ".");
 }
 
 // The cells of the quota table, keyed first by role and then by column heading.

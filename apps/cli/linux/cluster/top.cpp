@@ -74,7 +74,7 @@ std::string top_text(Json page, std::size_t frameworks_max) {
     add_ranked({text_in(entry, "hostname"), state_of_agent(entry)}, entry,
                amounts_of({entry}, "resources"), of_agents);
   }
-  return separated(totals, ", ") + "\n\n" +
+  return join_texts(totals, ", ") + "\n\n" +
          ranked_table("FRAMEWORK", of_frameworks, frameworks_max) + "\n" +
          ranked_table("AGENT", of_agents, of_agents.size());
 }

@@ -122,7 +122,7 @@ std::string volumes_json(const VolumeList& list) {
 
 std::string volumes_table(const VolumeList& list) {
   const auto size = [](std::optional<std::int64_t> bytes) {
-    return bytes ? rounded_text(without_sign(*bytes), kByteUnits) : "-";
+    return bytes ? rounded_text(magnitude(*bytes), kByteUnits) : "-";
   };
   const auto text = [](const std::string& value) { return value.empty() ? "-" : value; };
   TableRows rows{{"VOLUME", "ROLE", "HOSTNAME", "STATE", "SHARED", "SIZE", "USED", "FOLDER"}};

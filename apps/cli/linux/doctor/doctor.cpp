@@ -158,7 +158,7 @@ class ClusterSurvey {
     for (const Json space : list_in(*page, "namespaces")) {
       const std::string name = text_in(space, "namespace");
       spaces.insert(text_in(space, "framework_id"));
-      const std::string problems = separated(texts_in(space, "problems"), "; ");
+      const std::string problems = join_texts(texts_in(space, "problems"), "; ");
       if (!problems.empty()) cluster_.problems[name] = problems;
       for (const Json service : list_in(space, "services")) {
         if (!has_list(service, "conditions"))

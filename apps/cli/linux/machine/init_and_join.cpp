@@ -216,7 +216,7 @@ class MachineSetUp {
       const auto others = steps().recover();
       TRY(others);
       text += "This is now the only master. Removed: " +
-              (others->empty() ? "none" : separated(*others, ", ")) +
+              (others->empty() ? "none" : join_texts(*others, ", ")) +
               ". Before such a machine starts Meseta again, run `meseta leave --force` there.\n";
     } else if (!runs_elsewhere) {
       TRY(steps().start_again());

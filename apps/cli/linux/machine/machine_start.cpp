@@ -212,7 +212,8 @@ Result<void> MachineStart::become_voter() const {
     for (const auto& [url, name] : members_in(*step, "members"))
       members.push_back((url == record.place.peer_url() ? record.name : value_text(name)) + "=" +
                         url);
-    TRY(folder.write("master/etcd.yaml", etcd_settings(folder, record, {separated(members, ",")})));
+    TRY(folder.write("master/etcd.yaml",
+                     etcd_settings(folder, record, {join_texts(members, ",")})));
     TRY(daemons.start(Part::Etcd));
   }
   return refuse("etcd has not joined the cluster after 60 s: " + obstacle +

@@ -38,7 +38,7 @@ class UnitDaemons final : public MachineDaemons {
     const std::string text =
         "# Written by `meseta init` or `meseta join`. `meseta leave` removes it.\n"
         "[Service]\nExecStart=\nExecStart=" +
-        separated(command_of_part(part, folder_), " ") + "\n";
+        join_texts(command_of_part(part, folder_), " ") + "\n";
     const accounts::MachineFolder drop_ins = drop_ins_of(part);
     TRY(make_folder(drop_ins.path()));
     if (drop_ins.read("machine.conf").value_or("") != text)

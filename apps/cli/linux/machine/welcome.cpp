@@ -94,7 +94,7 @@ std::string machine_report(const accounts::MachineFolder& folder,
     parts.emplace_back(settings.find("docker,") == std::string::npos ? "an agent without Docker"
                                                                      : "an agent with Docker");
   }
-  std::string text = record.name + " runs " + separated(parts, " and ") + ".\n";
+  std::string text = record.name + " runs " + join_texts(parts, " and ") + ".\n";
   if (record.is_master && record.store == accounts::StoreKind::Folder) {
     text +=
         "etcd was not installed, so the registry is in SQLite, and no other master can join. Tasks "

@@ -25,7 +25,7 @@ FlagValues agent_values(const accounts::MachineFolder& folder,
                         const accounts::MachineRecord& record) {
   return {{"hostname", record.name},
           {"port", std::to_string(record.place.port + 1)},
-          {"master", separated(folder.masters(record), ",")},
+          {"master", join_texts(folder.masters(record), ",")},
           {"credential", "file://" + folder.file("credential.json")},
           {"ssl-cert-file", folder.file("agent/agent.pem")},
           {"ssl-key-file", folder.file("agent/agent.key")},

@@ -35,7 +35,7 @@ std::string mesos_text(Duration span) {
                                              {1'000'000, "ms"},
                                              {1'000, "us"},
                                              {1, "ns"}}};
-  return span.ns == 0 ? "0secs" : exact_text(without_sign(span.ns), kUnits);
+  return span.ns == 0 ? "0secs" : exact_text(magnitude(span.ns), kUnits);
 }
 
 std::string range_text(Span span) { return brief(span.min) + " to " + brief(span.max); }
@@ -129,7 +129,7 @@ OptionFlag bytes_flag(std::string name, std::string help, Field<std::int64_t> fi
                       .help = std::move(help),
                       .range = bounds},
                      read, [field](Daemon::Options options) {
-                       return exact_text(without_sign(field(options)), kByteUnits);
+                       return exact_text(magnitude(field(options)), kByteUnits);
                      });
 }
 

@@ -19,7 +19,7 @@ Result<void> check_all_authenticate(const Security& security, bool is_master) {
     if (!is_on) missing.emplace_back(flag);
   }
   if (missing.empty()) return {};
-  return refuse("--teams: a team could leave out its credential; add " + separated(missing, ", "));
+  return refuse("--teams: a team could leave out its credential; add " + join_texts(missing, ", "));
 }
 
 }  // namespace

@@ -115,7 +115,7 @@ Result<std::string> back_up_registry(const Flags& flags) {
 std::string what_waits(const std::set<std::string>& spaces, const HeldMaintenance& held) {
   std::string text;
   if (!spaces.empty()) {
-    text += "\nHeld namespaces: " + separated({spaces.begin(), spaces.end()}, ", ") +
+    text += "\nHeld namespaces: " + join_texts({spaces.begin(), spaces.end()}, ", ") +
             ". A held namespace starts, stops and deletes nothing, and resumes by itself only if "
             "everything matches the backup. Otherwise check the differences in `meseta ps`, and "
             "use `meseta resume --with running` or `--with stored`. Job runs that were missed "
@@ -123,11 +123,11 @@ std::string what_waits(const std::set<std::string>& spaces, const HeldMaintenanc
   }
   if (!held.drains.empty()) {
     text += "\nAgents that are only deactivated, because their drains may be out of date: " +
-            separated(held.drains, ", ") + ". Use `meseta drain` or `meseta reactivate`.";
+            join_texts(held.drains, ", ") + ". Use `meseta drain` or `meseta reactivate`.";
   }
   if (!held.machines.empty()) {
     text += "\nMachines that are only scheduled for maintenance, because they may be up again: " +
-            separated(held.machines, ", ") +
+            join_texts(held.machines, ", ") +
             ". Use `meseta maintenance down` or `meseta maintenance cancel`.";
   }
   return text;
@@ -144,7 +144,7 @@ std::string accounts_of_backup(const RegistryEntries& entries) {
   if (stored.all.empty()) return "";
   return "\nAccounts and machines stay as they are if the next leader still has its accounts.json. "
          "Otherwise all secrets in the backup become valid again: those of " +
-         counted(machines, "machine") + ", and of " + without_controls(separated(people, ", ")) +
+         counted(machines, "machine") + ", and of " + without_controls(join_texts(people, ", ")) +
          ". In that case, repeat the revocations made since the backup, and run `meseta leave "
          "--force` and `meseta join` on the machines that have joined since.";
 }

@@ -38,7 +38,7 @@ std::string advice_on_failure(const services::ServiceStatus& failed) {
 
 std::string advice_on_canaries(const std::set<std::string>& services) {
   if (services.empty()) return "";
-  const std::string names = separated({services.begin(), services.end()}, ",");
+  const std::string names = join_texts({services.begin(), services.end()}, ",");
   return "the canary is running; continue with `meseta promote " + names +
          "`, or revert with `meseta rollback " + names + "`";
 }

@@ -44,7 +44,7 @@ std::vector<std::string> previewed_differences(const ChangePreview& preview,
   show("at_least", std::to_string(from.at_least), std::to_string(to.at_least));
   show("schedule", from.schedule, to.schedule);
   show("time_zone", from.time_zone, to.time_zone);
-  show("depends_on", separated(from.depends_on, ","), separated(to.depends_on, ","));
+  show("depends_on", join_texts(from.depends_on, ","), join_texts(to.depends_on, ","));
   if (from.update != to.update) keys.emplace_back("update");
   if (from.networks != to.networks) keys.emplace_back("networks");
   if (from.may_finish != to.may_finish) keys.emplace_back("restart");
@@ -64,7 +64,7 @@ std::string previewed_lines(const ChangePreview& preview) {
     // Replace the scheduler's list of changed keys, which lacks the values and omits keys that do
     // not create a new version.
     if (!keys.empty())
-      line = services::without_changed_keys(line) + "; changes " + separated(keys, ", ");
+      line = services::without_changed_keys(line) + "; changes " + join_texts(keys, ", ");
     text += report_line(line);
   }
   return folded_lines(text);

@@ -77,7 +77,7 @@ void report_losses(const planning::DomainLosses& losses, DryRunReport& to) {
   constexpr std::size_t kNamesMax = 20;
   to.text +=
       findings_text("Left out: the recovery from the loss of " +
-                    separated(first_findings(losses.left_out, kNamesMax), ", ") + "; " +
+                    join_texts(first_findings(losses.left_out, kNamesMax), ", ") + "; " +
                     (losses.failure.empty() ? "the simulation timed out, see --simulation-timeout"
                                             : losses.failure));
 }

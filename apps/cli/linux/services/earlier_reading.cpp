@@ -102,7 +102,7 @@ Result<StackFile> read_file_to_deploy(const Flags& flags, ServicesFile file) {
   if (!found && whole && whole->obstacles.empty()) TRY(found);
   const std::string space = found.value_or("");
   if (space.empty()) return without_obstacles(std::move(whole));
-  const std::string inputs = separated((whole ? whole : alone)->further_inputs, ", ");
+  const std::string inputs = join_texts((whole ? whole : alone)->further_inputs, ", ");
   const auto stays = check_stays_on_data(flags, whole, space);
   if (stays) {
     complain(without_controls(file.name + ": an earlier release left out " + inputs +

@@ -24,7 +24,7 @@ ChangeEnd confirmed_end(SchedulerLink& link, const AskedChange& asked, ChangeEnd
   if (!preview)
     return {false, "cannot confirm that the change is still in effect: " + preview.error().message};
   for (const auto& [name, keys] : preview->keys) {
-    if (!keys.empty()) return ChangeEnd::overtaken(name, "differs in " + separated(keys, ", "));
+    if (!keys.empty()) return ChangeEnd::overtaken(name, "differs in " + join_texts(keys, ", "));
   }
   return end;
 }

@@ -28,7 +28,7 @@ std::string folder_names_of(const services::ServiceStatus& service) {
   names.reserve(service.folders.size());
   for (const FolderStatus& one : service.folders)
     names.push_back(one.source.empty() ? one.name : one.source);
-  return separated(names, ", ");
+  return join_texts(names, ", ");
 }
 
 bool is_whole_volume(const services::ServiceStatus& service, const ArchiveContents& contents) {
@@ -77,7 +77,7 @@ Result<std::string> place_in_export(const FolderStatus& folder, const ArchiveCon
   if (names.empty() || folder.name.empty()) return "";
   if (names.size() == 1) return *names.begin() + "/data";
   return refuse("the archive is an export of the folders " +
-                separated(std::vector(names.begin(), names.end()), ", ") + ", and has no '" +
+                join_texts(std::vector(names.begin(), names.end()), ", ") + ", and has no '" +
                 folder.name + "'");
 }
 
@@ -108,7 +108,7 @@ Result<std::string> keeper_of_volume(const std::vector<services::ServiceStatus>&
     if (folder_called(one, argument) != nullptr) keepers.push_back(one.name);
   }
   if (keepers.size() <= 1) return keepers.empty() ? "" : keepers.front();
-  return refuse("the services " + separated(keepers, ", ") + " each have a volume '" + argument +
+  return refuse("the services " + join_texts(keepers, ", ") + " each have a volume '" + argument +
                 "'; name one of them, and add --volume " + argument);
 }
 

@@ -25,7 +25,7 @@ std::vector<std::string> namespaces_with(const std::vector<VisibleNamespace>& vi
 }
 
 std::string with_services(const NamespaceSearch& search) {
-  return search.services.empty() ? "" : " with '" + separated(search.services, "' and '") + "'";
+  return search.services.empty() ? "" : " with '" + join_texts(search.services, "' and '") + "'";
 }
 
 }  // namespace
@@ -79,9 +79,9 @@ std::string missing_name_text(const std::string& masters, const std::vector<std:
 }
 
 std::string namespace_advice(const std::vector<std::string>& names) {
-  if (names.size() <= kAdvisedNamespacesMax) return "add --namespace " + separated(names, " or ");
+  if (names.size() <= kAdvisedNamespacesMax) return "add --namespace " + join_texts(names, " or ");
   const std::vector<std::string> first(names.begin(), names.begin() + kAdvisedNamespacesMax);
-  return "add --namespace " + separated(first, " or ") + " or one of " +
+  return "add --namespace " + join_texts(first, " or ") + " or one of " +
          std::to_string(names.size() - first.size()) + " more";
 }
 

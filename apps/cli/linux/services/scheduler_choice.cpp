@@ -112,7 +112,7 @@ ChosenLink only_scheduler_of(const Flags& flags, const SoughtScheduler& sought) 
       return view.find(name) != nullptr || view.has_unknown_instance(name);
     });
   });
-  const std::string quoted = "'" + separated(names, ",") + "'";
+  const std::string quoted = "'" + join_texts(names, ",") + "'";
   if (views->empty()) {
     return refuse("unknown service " + quoted + "; see `meseta ps --master " +
                   shown_masters(flags) + "`");
@@ -123,7 +123,7 @@ ChosenLink only_scheduler_of(const Flags& flags, const SoughtScheduler& sought) 
       choices.push_back(view.space.empty() ? "--state-dir " + state_path_in(flags).value_or("")
                                            : "--namespace " + view.space);
     }
-    return refuse("several schedulers have " + quoted + "; add " + separated(choices, " or "));
+    return refuse("several schedulers have " + quoted + "; add " + join_texts(choices, " or "));
   }
   if (views->front().space.empty()) return folder_link(state_folder_in(flags));
   auto master = MasterQuery::of(flags);

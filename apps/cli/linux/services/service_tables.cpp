@@ -47,7 +47,7 @@ TableRows service_rows(const ServicesView& view) {
                     one.job || one.state == "finished"
                         ? "-"
                         : std::to_string(one.healthy) + "/" + std::to_string(one.wanted),
-                    separated(details, "; ")});
+                    join_texts(details, "; ")});
   }
   return rows;
 }
@@ -61,7 +61,7 @@ TableRows instance_rows(const services::ServiceStatus& service) {
       ports.push_back(one.address + ":" + std::to_string(port.host) + (port.udp ? "/udp" : ""));
     }
     rows.push_back(
-        {one.task, one.state, std::to_string(one.version), one.hostname, separated(ports, ",")});
+        {one.task, one.state, std::to_string(one.version), one.hostname, join_texts(ports, ",")});
   }
   return rows;
 }
@@ -207,7 +207,7 @@ std::string history_table(const services::ServiceStatus& service) {
   for (const services::VersionStatus& one : service.history) {
     rows.push_back({std::to_string(one.version) + (one.version == service.version ? "*" : ""),
                     one.outcome, time_cell(one.at), one.author.empty() ? "-" : one.author,
-                    one.changes.empty() ? "-" : separated(one.changes, ","), one.image});
+                    one.changes.empty() ? "-" : join_texts(one.changes, ","), one.image});
   }
   return left_table(std::move(rows));
 }

@@ -60,7 +60,7 @@ Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& ch
   TRY(stack);
   if (!unused.empty())
     converted->notes.push_back(file.name +
-                               ": only simulations use these keys: " + separated(unused, ", "));
+                               ": only simulations use these keys: " + join_texts(unused, ", "));
   std::error_code ignored;
   const fs::path path = fs::absolute(file.name, ignored).lexically_normal();
   StackFile made{.stack = *std::move(stack),

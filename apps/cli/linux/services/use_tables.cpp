@@ -119,7 +119,7 @@ std::string balance_text(const std::vector<AdvisedService>& rows) {
     parts.push_back((sum > 0 ? "free " : "need ") + advised_amount(key, std::abs(sum)) +
                     (sum > 0 ? "" : " more") + (key == "cpus" ? " cpus" : " memory"));
   }
-  return parts.empty() ? "" : "These changes " + separated(parts, " and ") + ".\n";
+  return parts.empty() ? "" : "These changes " + join_texts(parts, " and ") + ".\n";
 }
 
 }  // namespace

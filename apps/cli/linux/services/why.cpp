@@ -103,7 +103,7 @@ Result<std::string> explain(MasterQuery& master, const Flags& flags) {
     TRY(id);
     query.push_back("framework_id=" + percent_encoded(*id));
   }
-  const auto answer = master.get("/why", separated(query, "&"));
+  const auto answer = master.get("/why", join_texts(query, "&"));
   // Without a role or a framework in the query, status 404 can only mean that the task is unknown.
   if (master.status() == 404 && !role && framework->empty()) {
     return refuse(answer.error().message + services_hint(master));

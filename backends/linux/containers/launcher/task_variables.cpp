@@ -10,7 +10,7 @@ namespace {
 std::string duration_text(Duration span) {
   constexpr std::array<NamedUnit, 3> kUnits{
       {{seconds(1).ns, "secs"}, {1'000'000, "ms"}, {1, "ns"}}};
-  return span.ns == 0 ? "0secs" : exact_text(without_sign(span.ns), kUnits);
+  return span.ns == 0 ? "0secs" : exact_text(magnitude(span.ns), kUnits);
 }
 
 }  // namespace

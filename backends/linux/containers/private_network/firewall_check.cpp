@@ -237,8 +237,8 @@ std::string firewall_fault(const BlockedWays& blocked, const std::string& chains
   if (blocked.incoming) ways.emplace_back("from the outside to published ports");
   std::vector<std::string> suspects = forward_chains_in(chains);
   suspects.resize(std::min(suspects.size(), kChainsMax));
-  return "the firewall blocks connections " + separated(ways, " and ") + "; let " +
-         (suspects.empty() ? "it" : "its chain " + separated(suspects, " or ")) +
+  return "the firewall blocks connections " + join_texts(ways, " and ") + "; let " +
+         (suspects.empty() ? "it" : "its chain " + join_texts(suspects, " or ")) +
          " accept forwarded packets to and from the interface " + link + " (tested with " +
          services::ip_text(blocked.outsider) + ")";
 }

@@ -49,8 +49,8 @@ std::string guard_script(const std::vector<GuardedLink>& links) {
   }
   return "  chain guard {\n    type filter hook forward priority filter\n"
          "    ct state established,related accept\n    ct status dnat accept\n" +
-         (returns.empty() ? "" : "    iif . oif { " + separated(returns, ", ") + " } accept\n") +
-         "    iif { " + separated(indexes, ", ") + " } drop\n  }\n";
+         (returns.empty() ? "" : "    iif . oif { " + join_texts(returns, ", ") + " } accept\n") +
+         "    iif { " + join_texts(indexes, ", ") + " } drop\n  }\n";
 }
 
 Result<void> start_forwarding(const std::vector<GuardedLink>& links, const std::string& own_link) {

@@ -58,7 +58,7 @@ Result<void> Membership::store(const ContainerPlan::Network& network, const std:
   for (const std::string& line : network.extra_hosts) extra_hosts += line + "\n";
   const std::string written_resolver = with_resolver_lines(resolver, network.resolver);
   // These two files are not synced to disk, because no container survives a crash of its machine.
-  std::ofstream(folder + kResolverLinesFile) << separated(network.resolver, "\n");
+  std::ofstream(folder + kResolverLinesFile) << join_texts(network.resolver, "\n");
   std::ofstream(folder + kWrittenResolverFile) << written_resolver;
   for (const auto& [name, text] : {std::pair{"/hostname", hostname + "\n"},
                                    {"/resolv.conf", written_resolver},

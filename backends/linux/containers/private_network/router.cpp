@@ -100,7 +100,7 @@ void change_trusted_zone(const std::string& change) {
 
 std::string set_line(const char* name, const char* type, const std::vector<std::string>& elements) {
   return std::string("  set ") + name + " { type " + type + ";" +
-         (elements.empty() ? "" : " elements = { " + separated(elements, ", ") + " }") + " }\n";
+         (elements.empty() ? "" : " elements = { " + join_texts(elements, ", ") + " }") + " }\n";
 }
 
 }  // namespace

@@ -81,7 +81,7 @@ std::string choice_of(const std::vector<std::string>& targets) {
   for (const std::string& target : targets)
     numbered.push_back(std::to_string(numbered.size()) + " : " + target);
   return "numgen random mod " + std::to_string(targets.size()) + " map { " +
-         separated(numbered, ", ") + " }";
+         join_texts(numbered, ", ") + " }";
 }
 
 void lead_address(Ip address, const std::vector<std::string>& targets, RouterRules& rules) {
@@ -149,7 +149,7 @@ std::string element_lines(const char* verb,
                           const std::map<std::string, std::vector<std::string>>& sets) {
   std::string lines;
   for (const auto& [set, elements] : sets) {
-    lines += std::string(verb) + " element ip meseta " + set + " { " + separated(elements, ", ") +
+    lines += std::string(verb) + " element ip meseta " + set + " { " + join_texts(elements, ", ") +
              " }\n";
   }
   return lines;

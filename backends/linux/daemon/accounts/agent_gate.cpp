@@ -35,7 +35,7 @@ Result<void> fetch_certificate(const AgentGate::Options& agent, const Names& mas
                                        : machine_claim(agent.folder, new_place);
   TRY(body);
   const auto client =
-      HttpClient::of(separated(masters, ","), agent.caller, {.answer = kRenewalTimeout});
+      HttpClient::of(join_texts(masters, ","), agent.caller, {.answer = kRenewalTimeout});
   TRY(client);
   const auto answer = client->ask({.method = "POST", .path = "/machines/renew", .body = *body});
   TRY(answer);

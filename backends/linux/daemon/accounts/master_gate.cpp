@@ -194,7 +194,7 @@ Result<void> MasterGate::check_agent(const std::string& principal, const Registe
 void MasterGate::changed(const Accounts& before) {
   const Accounts& now = keeper_.accounts();
   const Notice notice = notice_of(now);
-  streams().set_masters(separated(notice.masters, ","));
+  streams().set_masters(join_texts(notice.masters, ","));
   options_.agents.announce(to_text(notice));
   streams().cut([&](const std::string& login) { return !now.has_login(login); });
   for (const auto& [principal, account] : before.all) {

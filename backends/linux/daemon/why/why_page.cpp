@@ -294,7 +294,7 @@ class WhyPage {
         parts.push_back(to_string(team.used.get(name)) + " of its limit " +
                         std::string(name.view()) + ":" + to_string(limit));
       }
-      text += "; team '" + team.terms.name.str() + "' uses " + separated(parts, ", and ");
+      text += "; team '" + team.terms.name.str() + "' uses " + join_texts(parts, ", and ");
       if (!team.awaited.empty())
         text += ", and may use more on agents that the new leader has not heard from";
     }

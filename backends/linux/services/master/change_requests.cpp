@@ -106,7 +106,7 @@ std::string note_unagreed_names(const NamespaceAccess& access, const services::S
         (present != nullptr && present->pending_consent == spec.terms.pending_consent))
       continue;
     lines += spec.name + ": services of " +
-             separated(services::namespaces_to_consent(spec.terms), ", ") +
+             join_texts(services::namespaces_to_consent(spec.terms), ", ") +
              " see its new names only if they have `calls: [" + stack.space + "]`\n";
   }
   return lines;

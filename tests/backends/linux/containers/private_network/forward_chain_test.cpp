@@ -24,7 +24,7 @@ Texts settled(Texts rules) {
     for (const std::string& rule : rules) listing += "-A FORWARD " + rule + "\n";
     const Texts words = next_forward_change(listing + kOtherChains, kLink);
     if (words.empty()) return rules;
-    const std::string rule = separated(Texts(words.end() - 4, words.end()), " ");
+    const std::string rule = join_texts(Texts(words.end() - 4, words.end()), " ");
     if (words[0] == "-A") rules.push_back(rule);
     if (words[0] == "-I") rules.insert(rules.begin() + std::stoi(words[2]) - 1, rule);
     if (words[0] == "-D") rules.erase(std::ranges::find(rules, rule));
