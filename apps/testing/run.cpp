@@ -105,7 +105,7 @@ class TestRun {
     // Wait for the first task. If the faults have kept the policy from launching anything, it would
     // trivially agree with the cluster.
     while (!story_.any_task_started() && !world.over()) {
-      world.run_until(world.now() + kRecoveryLookInterval);
+      world.run_until(world.now() + kRecoveryCheckInterval);
     }
     Recovery recovery(world, census, views_, goals_);
     recovery.wait(world.start() + *parsed->duration);

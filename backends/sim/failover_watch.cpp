@@ -21,7 +21,7 @@ bool is_settled(const Master& leader, const Driver* driver) {
 void FailoverWatch::begin(Time now) {
   if (!active()) {
     failover_ = {.began = now, .ended = kTimeMax};
-    if (told_) told_(true);
+    if (listener_) listener_(true);
   }
   leader_ = nullptr;
 }
@@ -42,7 +42,7 @@ void FailoverWatch::look(const Master* leader, std::uint32_t frameworks,
   failover_.ended = now;
   failover_.reregistered = stats.agents_reregistered - reregistered_;
   failover_.reconciled = stats.tasks_reconciled - reconciled_;
-  if (told_) told_(false);
+  if (listener_) listener_(false);
 }
 
 }  // namespace meseta

@@ -32,8 +32,9 @@ struct Failover {
 
 class FailoverWatch {
  public:
-  // The callback `told` is called with true when a failover begins, and with false when it ends.
-  explicit FailoverWatch(std::function<void(bool)> told) : told_(std::move(told)) {}
+  // The callback `listener` is called with true when a failover begins, and with false when it
+  // ends.
+  explicit FailoverWatch(std::function<void(bool)> listener) : listener_(std::move(listener)) {}
 
   // Records that the leader has ended, which begins a failover. If a failover is already in
   // progress, that failover continues and keeps its start time.
@@ -49,7 +50,7 @@ class FailoverWatch {
   [[nodiscard]] const Failover& last() const { return failover_; }
 
  private:
-  std::function<void(bool)> told_;
+  std::function<void(bool)> listener_;
   Failover failover_;
   // The new leader. The pointer is only compared, never dereferenced.
   const Master* leader_ = nullptr;

@@ -45,16 +45,16 @@ bool Inboxes::admit(Message message, Time now) {
 void Inboxes::charge(NodeId node, Kind kind, Time now) {
   if (node.value >= servers_.size()) servers_.resize(node.value + 1);
   Server& server = servers_[node.value];
-  server.free = std::max(server.free, now) + handle_[kind];
+  server.free_at = std::max(server.free_at, now) + handle_[kind];
 }
 
 void Inboxes::occupy(NodeId node, Duration work, Time now) {
   if (node.value >= servers_.size()) servers_.resize(node.value + 1);
   Server& server = servers_[node.value];
   if (server.working) {
-    server.owed = server.owed + work;
+    server.pending_work = server.pending_work + work;
   } else {
-    server.free = std::max(server.free, now) + work;
+    server.free_at = std::max(server.free_at, now) + work;
   }
 }
 
@@ -72,18 +72,18 @@ Inboxes::Message Inboxes::pop(Server& server) {
 // is asked, so the gate's answer takes them into account.
 void Inboxes::begin(NodeId node, Time now) {
   Server& server = servers_[node.value];
-  server.free = std::max(server.free, now) + std::exchange(server.owed, {});
-  const auto is_over = [&](const Message& message) {
+  server.free_at = std::max(server.free_at, now) + std::exchange(server.pending_work, {});
+  const auto is_stale = [&](const Message& message) {
     return message.session.valid() && !loop_.hears(message.session, node);
   };
-  while (!server.messages.empty() && is_over(server.messages.front())) {
+  while (!server.messages.empty() && is_stale(server.messages.front())) {
     static_cast<void>(pop(server));
   }
   server.working = !server.messages.empty();
   if (!server.working) return;
   const Message& message = server.messages.front();
   const bool ends = !message.session.valid();
-  const Time start = server.free;
+  const Time start = server.free_at;
   Duration cost = ends ? Duration{} : std::max(receive_, Duration{gate_ == nullptr ? 0 : 1});
   if (!ends && master_costs_ != nullptr && master_costs_->used() &&
       master_costs_->is_master(node)) {

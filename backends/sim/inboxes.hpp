@@ -78,8 +78,8 @@ class Inboxes final : private Agenda::Doer {
     std::deque<Message> messages;
     Lookup<SessionId, std::uint32_t> by_session;  // The number of messages by session.
     bool working = false;
-    Time free;      // The time at which the server will have finished all work charged so far.
-    Duration owed;  // Work from occupy() that begins after the current message is done.
+    Time free_at;  // The time at which the server will have finished all work charged so far.
+    Duration pending_work;  // Work from occupy() that begins after the current message is done.
   };
 
   [[nodiscard]] static Message pop(Server& server);

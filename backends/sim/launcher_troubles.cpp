@@ -55,7 +55,7 @@ Time SimLauncher::delayed_report(Place place, Time at) const {
 
 bool SimLauncher::runs(Slot slot, Time now) const {
   const Task& task = tasks_[slot];
-  return task.launches && !task.over && !task.killed && task.started <= now;
+  return task.starts_ok && !task.ended && !task.killed && task.started <= now;
 }
 
 void SimLauncher::fail(Slot slot, Time now) {
@@ -69,7 +69,7 @@ void SimLauncher::strike(NodeId agent, std::uint32_t per_million, std::uint64_t 
   const Time now = clock_.now();
   std::vector<Slot> struck;
   std::uint64_t ordinal = 0;
-  agents_[agent.value].tasks.for_each(lives(), [&](Slot slot) {
+  agents_[agent.value].tasks.for_each(is_live(), [&](Slot slot) {
     const bool hit = choices_.happens(per_million, kStrike, strike, ++ordinal);
     if (hit && runs(slot, now)) struck.push_back(slot);
   });
@@ -84,7 +84,7 @@ void SimLauncher::fail_neighbour(Slot killed, Time now) {
   const auto odds = static_cast<std::uint32_t>(troubles_->size(agent.place, Trouble::StrayKills));
   if (odds == 0 || !choices_.happens(odds, kStray, agent.place.value, agent.kills)) return;
   Slot neighbour = kNoSlot;
-  agent.tasks.for_each(lives(), [&](Slot slot) {
+  agent.tasks.for_each(is_live(), [&](Slot slot) {
     if (slot != killed && runs(slot, now)) neighbour = slot;
   });
   if (neighbour == kNoSlot) return;

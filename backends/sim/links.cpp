@@ -25,32 +25,32 @@ void Links::mend(Place from, Place to) {
   if (--*count == 0) one_way_.erase(key(from, to));
 }
 
-void Links::count(Counts& counts, Place place) {
+void Links::increment(Counts& counts, Place place) {
   CHECK(place != kQuorum);
   if (place.value >= counts.size()) counts.resize(place.value + 1);
   ++cuts_;
   ++counts[place.value];
 }
 
-void Links::discount(Counts& counts, Place place) {
-  CHECK(counted(counts, place));
+void Links::decrement(Counts& counts, Place place) {
+  CHECK(contains(counts, place));
   --cuts_;
   --counts[place.value];
 }
 
 void Links::isolate(Place place, Way way) {
-  if ((way & In) != 0) count(deaf_, place);
-  if ((way & Out) != 0) count(mute_, place);
+  if ((way & In) != 0) increment(inbound_cuts_, place);
+  if ((way & Out) != 0) increment(outbound_cuts_, place);
 }
 
 void Links::rejoin(Place place, Way way) {
-  if ((way & In) != 0) discount(deaf_, place);
-  if ((way & Out) != 0) discount(mute_, place);
+  if ((way & In) != 0) decrement(inbound_cuts_, place);
+  if ((way & Out) != 0) decrement(outbound_cuts_, place);
 }
 
-void Links::set_apart(Place place) { count(apart_, place); }
+void Links::set_apart(Place place) { increment(isolated_, place); }
 
-void Links::take_in(Place place) { discount(apart_, place); }
+void Links::take_in(Place place) { decrement(isolated_, place); }
 
 void Links::split(std::uint32_t number, std::vector<Place> places) {
   std::sort(places.begin(), places.end());
@@ -64,8 +64,10 @@ void Links::unite(std::uint32_t number) {
 
 bool Links::passes_somewhere(Place from, Place to) const {
   if (from == to) return true;
-  if (counted(mute_, from) || counted(deaf_, to) || one_way_.contains(key(from, to))) return false;
-  if (from != kQuorum && to != kQuorum && (counted(apart_, from) || counted(apart_, to))) {
+  if (contains(outbound_cuts_, from) || contains(inbound_cuts_, to) ||
+      one_way_.contains(key(from, to)))
+    return false;
+  if (from != kQuorum && to != kQuorum && (contains(isolated_, from) || contains(isolated_, to))) {
     return false;
   }
   return std::all_of(splits_.begin(), splits_.end(), [&](const Split& split) {

@@ -53,16 +53,16 @@ class Links {
     std::vector<Place> places;  // Sorted.
   };
 
-  static bool counted(const Counts& counts, Place place) {
+  static bool contains(const Counts& counts, Place place) {
     return place.value < counts.size() && counts[place.value] > 0;
   }
-  void count(Counts& counts, Place place);
-  void discount(Counts& counts, Place place);
+  void increment(Counts& counts, Place place);
+  void decrement(Counts& counts, Place place);
 
   std::uint64_t cuts_ = 0;  // The total number of active cuts of all kinds.
-  Counts deaf_;
-  Counts mute_;
-  Counts apart_;
+  Counts inbound_cuts_;
+  Counts outbound_cuts_;
+  Counts isolated_;
   std::vector<Split> splits_;
   Lookup<std::uint64_t, std::uint32_t> one_way_;
 };

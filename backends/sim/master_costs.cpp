@@ -65,18 +65,18 @@ void MasterCosts::begin(const CostSpec& costs, std::uint32_t agents) {
     CHECK(kind < kKinds);
     const Duration for_size = cost.per_1000_agents * std::int64_t{agents} / 1000;
     const bool shared = kind == kind_of<Revive>;
-    if (shared) run_ = for_size;
+    if (shared) allocation_cost_ = for_size;
     prices_[kind] = {.base = shared ? cost.base : cost.base + for_size, .per_item = cost.per_item};
   }
-  transition_ = prices_[kind_of<Update>].base + prices_[kind_of<UpdateForward>].base +
-                prices_[kind_of<Ack>].base;
+  transition_cost_ = prices_[kind_of<Update>].base + prices_[kind_of<UpdateForward>].base +
+                     prices_[kind_of<Ack>].base;
   inbox_max_ = costs.inbox_max;
   used_ = !costs.master.empty();
 }
 
 void MasterCosts::join(std::uint32_t index, NodeId node) {
   if (index >= servers_.size()) servers_.resize(index + 1);
-  servers_[index] = {.node = node, .free = {}, .done = {}};
+  servers_[index] = {.node = node, .free_at = {}, .done = {}};
 }
 
 MasterCosts::Server& MasterCosts::server_of(NodeId master) {
@@ -95,8 +95,8 @@ Duration MasterCosts::spend(const Body& message, Duration more) {
   return cost;
 }
 
-Duration MasterCosts::updates_of(const std::vector<AllotmentPart>& parts) const {
-  return transition_ * tasks_of_parts(parts);
+Duration MasterCosts::updates_cost(const std::vector<AllotmentPart>& parts) const {
+  return transition_cost_ * tasks_of_parts(parts);
 }
 
 Duration MasterCosts::send(const Body& message) {
@@ -110,11 +110,11 @@ Duration MasterCosts::receive(const Body& message, Time arrived, Time start) {
   if (message.is<Update>()) {
     const StatusUpdate& status = message.as<Update>().status;
     const Duration ack = status.uuid.valid() ? Duration{} : prices_[kind_of<Ack>].base;
-    return spend(message, follows_transition(status) ? ack + transition_ : ack);
+    return spend(message, follows_transition(status) ? ack + transition_cost_ : ack);
   }
   if (message.is<EndAllotment>()) {
     const EndAllotment& end = message.as<EndAllotment>();
-    if (!end.later) return spend(message, updates_of(end.parts));
+    if (!end.later) return spend(message, updates_cost(end.parts));
     if (end.state != TaskState::Killed) return spend(message, {});
     const Duration kill = prices_[kind_of<Kill>].base + prices_[kind_of<KillTask>].base;
     return spend(message, kill * tasks_of_parts(end.parts));
@@ -129,7 +129,7 @@ Duration MasterCosts::receive(const Body& message, Time arrived, Time start) {
   }
   if (!message.is<Revive>() || arrived < latest_run_) return spend(message, {});
   latest_run_ = start + prices_[kind_of<Revive>].base;
-  return spend(message, run_);
+  return spend(message, allocation_cost_);
 }
 
 std::optional<Time> MasterCosts::queue(NodeId master, const Body& message, Time now) {
@@ -141,43 +141,43 @@ std::optional<Time> MasterCosts::queue(NodeId master, const Body& message, Time 
 
 Time MasterCosts::serve(NodeId master, const Body& message, Time now) {
   Server& server = server_of(master);
-  const Time start = std::max(server.free, now);
-  const Time done = server.free = start + receive(message, now, start);
+  const Time start = std::max(server.free_at, now);
+  const Time done = server.free_at = start + receive(message, now, start);
   if (message.is<Allot>()) {
     // The updates TASK_STARTING and TASK_RUNNING of each task keep the master busy, but do not
     // delay the answer to the Allot call.
-    server.free = server.free + spend(message, updates_of(message.as<Allot>().parts) * 2);
+    server.free_at = server.free_at + spend(message, updates_cost(message.as<Allot>().parts) * 2);
   }
   return done;
 }
 
 Time MasterCosts::serve_updates(NodeId master, TaskState state, std::int64_t tasks, Time now) {
   Server& server = server_of(master);
-  const Time start = std::max(server.free, now);
+  const Time start = std::max(server.free_at, now);
   load_.wait_max = std::max(load_.wait_max, start - now);
-  const Duration each = update_to(state);
+  const Duration each = update_cost(state);
   load_.busy[kind_of<Update>] = load_.busy[kind_of<Update>] + each * tasks;
-  return server.free = start + each * tasks;
+  return server.free_at = start + each * tasks;
 }
 
-Duration MasterCosts::update_to(TaskState state) const {
+Duration MasterCosts::update_cost(TaskState state) const {
   const Duration own = prices_[kind_of<Update>].base + prices_[kind_of<Ack>].base;
-  return state == TaskState::Running || state == TaskState::Killed ? own + transition_ : own;
+  return state == TaskState::Running || state == TaskState::Killed ? own + transition_cost_ : own;
 }
 
-void MasterCosts::count_left_out(TaskState state, std::int64_t tasks, Time now) {
+void MasterCosts::count_bypassed(TaskState state, std::int64_t tasks, Time now) {
   if (!used_) return;
-  const Time start = std::max(left_out_done_, now);
-  load_.left_out_wait_max = std::max(load_.left_out_wait_max, start - now);
-  Duration each = update_to(state) + prices_[kind_of<UpdateForward>].base;
+  const Time start = std::max(bypassed_done_, now);
+  load_.bypassed_wait_max = std::max(load_.bypassed_wait_max, start - now);
+  Duration each = update_cost(state) + prices_[kind_of<UpdateForward>].base;
   if (state == TaskState::Running)
     each = each + prices_[kind_of<Accept>].per_item + prices_[kind_of<RunTask>].base;
-  left_out_done_ = start + each * tasks;
+  bypassed_done_ = start + each * tasks;
 }
 
 void MasterCosts::occupy(NodeId master, Duration work, Time now) {
   Server& server = server_of(master);
-  server.free = std::max(server.free, now) + work;
+  server.free_at = std::max(server.free_at, now) + work;
 }
 
 }  // namespace meseta

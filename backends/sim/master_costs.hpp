@@ -40,8 +40,8 @@ namespace meseta {
 struct MasterLoad {
   std::array<Duration, kKinds> busy{};  // The time spent on messages, indexed by their kind.
   Duration wait_max;  // The longest time that a message has waited behind other work.
-  // The longest wait of the messages that count_left_out() has counted.
-  Duration left_out_wait_max = {};
+  // The longest wait of the messages that count_bypassed() has counted.
+  Duration bypassed_wait_max = {};
 };
 
 class MasterCosts {
@@ -88,8 +88,8 @@ class MasterCosts {
 
   // Accounts for tasks whose job bypasses the master, by counting the messages that would have
   // brought `tasks` tasks to `state`. These messages wait only for each other and delay nothing
-  // else. They affect only MasterLoad::left_out_wait_max.
-  void count_left_out(TaskState state, std::int64_t tasks, Time now);
+  // else. They affect only MasterLoad::bypassed_wait_max.
+  void count_bypassed(TaskState state, std::int64_t tasks, Time now);
 
   [[nodiscard]] const MasterLoad& load() const { return load_; }
 
@@ -101,7 +101,7 @@ class MasterCosts {
   };
   struct Server {
     NodeId node;
-    Time free;  // The time at which the master will have finished all its work.
+    Time free_at;  // The time at which the master will have finished all its work.
     // The completion times of the messages that were in the queue when the latest message was
     // added.
     std::deque<Time> done;
@@ -109,20 +109,21 @@ class MasterCosts {
 
   [[nodiscard]] Duration spend(const Body& message, Duration more);
   // Returns the cost of one status update and its acknowledgement for every task in `parts`.
-  [[nodiscard]] Duration updates_of(const std::vector<AllotmentPart>& parts) const;
+  [[nodiscard]] Duration updates_cost(const std::vector<AllotmentPart>& parts) const;
   // Returns the cost of one update to `state` and its acknowledgement. For Running and Killed, this
   // includes the update that a real agent would have sent before.
-  [[nodiscard]] Duration update_to(TaskState state) const;
+  [[nodiscard]] Duration update_cost(TaskState state) const;
   [[nodiscard]] Server& server_of(NodeId master);
 
   bool used_ = false;
   std::uint32_t inbox_max_ = 0;
   std::vector<Server> servers_;  // Indexed by the master's index.
   std::array<Price, kKinds> prices_{};
-  Duration transition_;  // The cost of an update that simulated agents omit, such as TASK_STARTING.
-  Duration run_;         // The cost of the allocator run that follows a REVIVE call.
+  Duration
+      transition_cost_;  // The cost of an update that simulated agents omit, such as TASK_STARTING.
+  Duration allocation_cost_;  // The cost of the allocator run that follows a REVIVE call.
   Time latest_run_;
-  Time left_out_done_;
+  Time bypassed_done_;
   MasterLoad load_;
 };
 

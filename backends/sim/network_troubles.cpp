@@ -29,7 +29,7 @@ bool SimNetwork::has_previous_release(const Session& session) const {
 
 // Applies the active network faults to one message. Returns false if the message is lost. Otherwise
 // adds the delays of the faults to `arrival` and returns true.
-bool SimNetwork::impede(const Session& session, std::uint64_t ordinal, Time& arrival) const {
+bool SimNetwork::apply_faults(const Session& session, std::uint64_t ordinal, Time& arrival) const {
   for (const NodeId end : session.ends) {
     const Place place = nodes_[end.value].place;
     const auto odds = static_cast<std::uint32_t>(troubles_->size(place, Trouble::LoseMessages));

@@ -6,8 +6,8 @@
 
 namespace meseta {
 
-std::shared_ptr<SchedulerPolicy> SimCast::front(std::uint32_t framework,
-                                                std::shared_ptr<SchedulerPolicy> policy) {
+std::shared_ptr<SchedulerPolicy> SimCast::wrap_policy(std::uint32_t framework,
+                                                      std::shared_ptr<SchedulerPolicy> policy) {
   return ruled_by_faults(scenario_, topology_, framework, std::move(policy));
 }
 

@@ -18,8 +18,8 @@ class SimCast final : public ScenarioComponents {
   [[nodiscard]] const Topology& topology() const { return topology_; }
 
  private:
-  std::shared_ptr<SchedulerPolicy> front(std::uint32_t framework,
-                                         std::shared_ptr<SchedulerPolicy> policy) override;
+  std::shared_ptr<SchedulerPolicy> wrap_policy(std::uint32_t framework,
+                                               std::shared_ptr<SchedulerPolicy> policy) override;
 
   const Scenario& scenario_;
   Topology topology_;

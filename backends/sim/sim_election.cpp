@@ -8,7 +8,7 @@ namespace meseta {
 
 namespace {
 
-constexpr Site kNews{"election.news"};
+constexpr Site kNotify{"election.news"};
 constexpr Site kFetch{"election.fetch"};
 constexpr Site kWinner{"election.winner"};
 
@@ -28,7 +28,7 @@ SimElection::SimElection(Loop& loop, const SimClock& clock, Agenda& agenda, cons
       store_(store),
       links_(links),
       options_(options),
-      news_(options.news, choices) {
+      notify_latency_(options.news, choices) {
   CHECK(options.masters > 0);
   CHECK(options.lease >= milliseconds(3));
 }
@@ -63,7 +63,7 @@ void SimElection::leave(NodeId master) {
 void SimElection::follow(NodeId node, Place place) {
   if (node.value >= followers_.size()) followers_.resize(node.value + 1);
   followers_[node.value] = {.place = place, .follows = true};
-  if (version_ > 0) tell(node, clock_.now());
+  if (version_ > 0) notify(node, clock_.now());
 }
 
 void SimElection::unfollow(NodeId node) { followers_[node.value].follows = false; }
@@ -99,7 +99,7 @@ void SimElection::elect(Time now) {
   granted_ = now;
   renewed_ = kTimeMax;
   ++mark_;
-  const Time fetched = now + news_.draw(kFetch, epoch_.value, 0);
+  const Time fetched = now + notify_latency_.draw(kFetch, epoch_.value, 0);
   store_.elect(leader_, epoch_, fetched);
   loop_.post(leader_, Elected{epoch_, load_(epoch_), options_.cluster}, fetched);
   agenda_.add(doer_, fetched, Announce, mark_);
@@ -144,16 +144,17 @@ void SimElection::vacate(Time now) {
 void SimElection::announce(Time now) {
   announced_ = leader_;
   ++version_;
-  for (std::uint32_t node = 0; node < followers_.size(); ++node) tell({node}, now);
+  for (std::uint32_t node = 0; node < followers_.size(); ++node) notify({node}, now);
 }
 
-void SimElection::tell(NodeId node, Time now) {
+void SimElection::notify(NodeId node, Time now) {
   Follower& follower = followers_[node.value];
-  if (!follower.follows || follower.told == version_ || !reaches_quorum(follower.place)) return;
-  follower.told = version_;
-  const Duration latency = news_.draw(kNews, follower.place.value, version_);
-  follower.last = std::max(follower.last, now + latency);
-  loop_.post(node, LeaderIs{announced_, epoch_}, follower.last);
+  if (!follower.follows || follower.announcement == version_ || !reaches_quorum(follower.place))
+    return;
+  follower.announcement = version_;
+  const Duration latency = notify_latency_.draw(kNotify, follower.place.value, version_);
+  follower.arrives_at = std::max(follower.arrives_at, now + latency);
+  loop_.post(node, LeaderIs{announced_, epoch_}, follower.arrives_at);
 }
 
 void SimElection::links_changed() {
@@ -167,7 +168,7 @@ void SimElection::links_changed() {
   }
   elect(now);
   if (version_ == 0) return;
-  for (std::uint32_t node = 0; node < followers_.size(); ++node) tell({node}, now);
+  for (std::uint32_t node = 0; node < followers_.size(); ++node) notify({node}, now);
 }
 
 void SimElection::due(std::uint64_t what, std::uint32_t mark, Time now) {

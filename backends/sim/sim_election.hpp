@@ -75,8 +75,8 @@ class SimElection final : private Agenda::Doer {
     Place place;
     bool follows = false;
     // The number of the last leader announcement that was sent to this follower.
-    std::uint64_t told = 0;
-    Time last;  // The time at which that last announcement arrives.
+    std::uint64_t announcement = 0;
+    Time arrives_at;  // The time at which that last announcement arrives.
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
@@ -88,7 +88,7 @@ class SimElection final : private Agenda::Doer {
   void reconnected(Candidate& leader, Time now);
   void vacate(Time now);
   void announce(Time now);
-  void tell(NodeId node, Time now);
+  void notify(NodeId node, Time now);
 
   Loop& loop_;
   const SimClock& clock_;
@@ -99,7 +99,7 @@ class SimElection final : private Agenda::Doer {
   const Links& links_;
   const Troubles* troubles_ = &Troubles::none();
   Options options_;
-  Latency news_;
+  Latency notify_latency_;
   std::function<bool(Place)> defers_ = [](Place) { return false; };
   std::function<std::vector<Record>(Epoch)> load_ = [this](Epoch) { return store_.registry(); };
 

@@ -29,7 +29,7 @@ SimHandover::SimHandover(const World& world, Agenda& agenda, SimElection& electi
 
 void SimHandover::resume() {
   changed_ = world_.now();
-  if (std::exchange(rests_, false)) agenda_.add(doer_, changed_, 0);
+  if (std::exchange(idle_, false)) agenda_.add(doer_, changed_, 0);
 }
 
 MasterFitness SimHandover::report_of(Place master) const {
@@ -48,7 +48,7 @@ MasterFitness SimHandover::report_of(Place master) const {
   return report;
 }
 
-std::vector<MasterFitness> SimHandover::reports_beside(Place master) const {
+std::vector<MasterFitness> SimHandover::peer_reports(Place master) const {
   std::vector<MasterFitness> reports;
   for (std::uint32_t i = 0; i < masters_; ++i) {
     if (i == master.value || world_.master(i) == nullptr || !election_.reaches_quorum({i}))
@@ -59,12 +59,12 @@ std::vector<MasterFitness> SimHandover::reports_beside(Place master) const {
 }
 
 bool SimHandover::defers(Place master) const {
-  if (!Handover::should_defer(report_of(master), reports_beside(master))) return false;
+  if (!Handover::should_defer(report_of(master), peer_reports(master))) return false;
   PROBE("election: a standby lets a better one go first");
   return true;
 }
 
-void SimHandover::judge_leader(Time now) {
+void SimHandover::check_leader(Time now) {
   const Master* const leader = world_.leader();
   if (leader == nullptr || !leader->leading() || leader->epoch() != election_.epoch()) return;
   Place place{0};
@@ -75,7 +75,7 @@ void SimHandover::judge_leader(Time now) {
   if (std::exchange(term.epoch, leader->epoch()) != leader->epoch()) term.handover.elected(now);
   MasterFitness own = report_of(place);
   own.agents = leader->agents_reached();
-  const auto reason = term.handover.decide(own, leader->agents_known(), reports_beside(place), now);
+  const auto reason = term.handover.decide(own, leader->agents_known(), peer_reports(place), now);
   if (!reason) return;
   using Reason = Handover::Reason;
   if (reason == Reason::CannotWrite) PROBE("election: a leader that cannot write hands over");
@@ -86,13 +86,13 @@ void SimHandover::judge_leader(Time now) {
 }
 
 void SimHandover::due(std::uint64_t, std::uint32_t, Time now) {
-  judge_leader(now);
+  check_leader(now);
   if (after_round_) after_round_();
   // The rounds stop once the cluster has had time to settle after the last fault, because a run
   // without a duration can end only when nothing is left to wait for.
   if (world_.faults().pending() > 0) changed_ = now;
-  rests_ = now >= changed_ + settles_within_;
-  if (!rests_) agenda_.add(doer_, now + kSimulatedSessionTimeout / 5, 0);
+  idle_ = now >= changed_ + settles_within_;
+  if (!idle_) agenda_.add(doer_, now + kSimulatedSessionTimeout / 5, 0);
 }
 
 }  // namespace meseta

@@ -35,10 +35,10 @@ class SimHandover final : private Agenda::Doer {
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
-  void judge_leader(Time now);
+  void check_leader(Time now);
   [[nodiscard]] bool defers(Place master) const;
   [[nodiscard]] MasterFitness report_of(Place master) const;
-  [[nodiscard]] std::vector<MasterFitness> reports_beside(Place master) const;
+  [[nodiscard]] std::vector<MasterFitness> peer_reports(Place master) const;
 
   const World& world_;
   Agenda& agenda_;
@@ -53,7 +53,7 @@ class SimHandover final : private Agenda::Doer {
   std::map<NodeId, Term> terms_;  // The most recent term as leader of each master process.
   Duration settles_within_;
   Time changed_;  // The time of the latest round at which a fault had yet to begin or to end.
-  bool rests_ = false;
+  bool idle_ = false;
 };
 
 }  // namespace meseta

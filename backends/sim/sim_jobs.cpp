@@ -40,17 +40,17 @@ void SimJobs::add_agent(std::uint32_t agent, AgentId id) {
   if (node.valid() && world_.dispatcher().alive(node)) return;
   numbers_.erase(node);
   lose_agent(agent);
-  tell_framework(agent);
+  notify_framework(agent);
 }
 
 void SimJobs::vanish(NodeId node) {
   const auto known = numbers_.extract(node);
   if (!known) return;
   lose_agent(known.mapped());
-  tell_framework(known.mapped());
+  notify_framework(known.mapped());
 }
 
-void SimJobs::tell_framework(std::uint32_t agent) {
+void SimJobs::notify_framework(std::uint32_t agent) {
   const auto& frameworks = world_.leader()->frameworks();
   const auto& framework = frameworks[frameworks.find(world_.framework_id(options_.framework))];
   Loop& loop = world_.loop();
@@ -95,22 +95,22 @@ void SimJobs::drop(Job& job, const std::set<std::uint32_t>& agents) {
 // the launches that the event causes.
 void SimJobs::run(std::uint32_t job, const JobPieces& pieces, std::vector<Ref<TaskInfo>> tasks,
                   Duration delay) {
-  Job& made = jobs_[job];
-  CHECK(made.pieces.all().empty());
-  made = {.pieces = pieces,
-          .tasks = std::move(tasks),
-          .placed = world_.now(),
-          .delay = delay,
-          .started = after(world_.now(), delay)};
-  drop(made, down_);
-  plan(job, made, world_.now());
+  Job& entry = jobs_[job];
+  CHECK(entry.pieces.all().empty());
+  entry = {.pieces = pieces,
+           .tasks = std::move(tasks),
+           .placed = world_.now(),
+           .delay = delay,
+           .started = after(world_.now(), delay)};
+  drop(entry, down_);
+  schedule(job, entry, world_.now());
 }
 
 void SimJobs::kill(std::uint32_t job, Duration delay) {
   Job& killed = jobs_.at(job);
   killed.state = TaskState::Killed;
   killed.ends = after(world_.now(), delay);
-  if (killed.launched) plan(job, killed, killed.ends);
+  if (killed.launched) schedule(job, killed, killed.ends);
 }
 
 void SimJobs::preempt(std::uint32_t job, const Victims& victims, Duration delay, TaskState state) {
@@ -134,11 +134,11 @@ void SimJobs::preempt(std::uint32_t job, const Victims& victims, Duration delay,
                                .ends = after(world_.now(), delay),
                                .state = state,
                                .launched = true};
-    plan(id, victim, victim.ends);
+    schedule(id, victim, victim.ends);
   }
 }
 
-void SimJobs::plan(std::uint64_t id, Job& job, Time at) {
+void SimJobs::schedule(std::uint64_t id, Job& job, Time at) {
   job.mark = ++marks_;
   launcher_.agenda().add(doer_, at, id, job.mark);
 }
@@ -154,7 +154,7 @@ void SimJobs::due(std::uint64_t what, std::uint32_t mark, Time) {
 }
 
 template <class Act>
-void SimJobs::for_runs(const Job& job, const Piece& piece, Act act) const {
+void SimJobs::for_each_run(const Job& job, const Piece& piece, Act act) const {
   const FrameworkId framework = world_.framework_id(options_.framework);
   const std::uint32_t copies = options_.joins ? piece.tasks() : 1;
   for (std::uint32_t i = 0; i < piece.tasks(); i += copies) {
@@ -171,12 +171,12 @@ void SimJobs::for_runs(const Job& job, const Piece& piece, Act act) const {
 void SimJobs::launch(std::uint64_t id, Job& job) {
   for (const Piece& piece : job.pieces.all()) begin(job, piece);
   count_messages(job, TaskState::Running);
-  if (job.state == TaskState::Killed) return plan(id, job, job.ends);
+  if (job.state == TaskState::Killed) return schedule(id, job, job.ends);
   const TaskScript script = decode_task_script(job.tasks[0]->payload).value_or(TaskScript{});
   if (script.outcome == TaskScript::Outcome::Hang) return;
   if (script.outcome == TaskScript::Outcome::Fail) job.state = TaskState::Failed;
   job.ends = after(job.placed, job.delay + script.runs);
-  plan(id, job, job.ends);
+  schedule(id, job, job.ends);
 }
 
 // Counts the messages that the job's tasks would have caused at the master. This is needed only if
@@ -185,12 +185,12 @@ void SimJobs::count_messages(const Job& job, TaskState state) {
   if (!options_.alone) return;
   std::int64_t tasks = 0;
   for (const Piece& piece : job.pieces.all()) tasks += piece.tasks();
-  costs_.count_left_out(state, tasks, world_.now());
+  costs_.count_bypassed(state, tasks, world_.now());
 }
 
 void SimJobs::begin(const Job& job, const Piece& piece) {
   const Time now = world_.now();
-  for_runs(job, piece, [&](const LaunchWatch::Run& run) {
+  for_each_run(job, piece, [&](const LaunchWatch::Run& run) {
     launcher_.usage().begin(run.framework, *run.task.resources, run.started, now, run.copies);
     options_.joins ? occupy(job, piece, true) : checkers_.launched(run, now);
   });
@@ -222,7 +222,7 @@ void SimJobs::occupy(const Job& job, const Piece& piece, bool takes) {
 
 void SimJobs::end(const Job& job, const Piece& piece, std::optional<TaskState> state) {
   const Time now = world_.now();
-  for_runs(job, piece, [&](const LaunchWatch::Run& run) {
+  for_each_run(job, piece, [&](const LaunchWatch::Run& run) {
     if (state) checkers_.ended(run, *state, now);
     options_.joins ? occupy(job, piece, false) : checkers_.gone(run, now);
     launcher_.usage().end(run.framework, *run.task.resources, run.started, now, run.copies);

@@ -71,7 +71,7 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
-  void plan(std::uint64_t id, Job& job, Time at);
+  void schedule(std::uint64_t id, Job& job, Time at);
   // Removes from a job that has not been launched the tasks that it has on these agents.
   void drop(Job& job, const std::set<std::uint32_t>& agents);
   void launch(std::uint64_t id, Job& job);
@@ -80,7 +80,7 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   // Ends the tasks of the piece. An empty `state` means that their computer has ended, so no final
   // state is reported.
   void end(const Job& job, const Piece& piece, std::optional<TaskState> state);
-  void tell_framework(std::uint32_t agent);
+  void notify_framework(std::uint32_t agent);
   [[nodiscard]] NodeId framework_node() const;
   // Returns the global time at which `span` has passed since `from` on the framework's clock, which
   // the framework uses to time its jobs.
@@ -91,7 +91,7 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   // Calls `act` for each task of the piece, or only once for the whole piece if its tasks are
   // joined.
   template <class Act>
-  void for_runs(const Job& job, const Piece& piece, Act act) const;
+  void for_each_run(const Job& job, const Piece& piece, Act act) const;
 
   Options options_;
   World& world_;

@@ -60,7 +60,7 @@ SimLauncher::SimLauncher(Loop& loop, const SimClock& clock, Agenda& agenda, cons
       kill_latency_(options.kill_latency, choices),
       recovery_timeout_(options.recovery_timeout),
       usage_(options.total) {
-  scout_.kind = kind_of<TaskEnded>;
+  prefetch_body_.kind = kind_of<TaskEnded>;
 }
 
 void SimLauncher::join(NodeId agent, Place place) {
@@ -72,8 +72,8 @@ void SimLauncher::join(NodeId agent, Place place) {
   if (!former.valid()) return;
   Roster& tasks = agents_[agent.value].tasks;
   tasks = std::exchange(agents_[former.value].tasks, {});
-  tasks.for_each(lives(), [&](Slot slot) {
-    CHECK(!tasks_[slot].awaited);
+  tasks.for_each(is_live(), [&](Slot slot) {
+    CHECK(!tasks_[slot].agent_alive);
     tasks_[slot].agent = agent;
   });
 }
@@ -82,11 +82,11 @@ void SimLauncher::leave(NodeId agent) {
   if (agent.value >= agents_.size()) return;
   if (guest_ != nullptr) guest_->leave(place_of(agent));
   bool left_some = false;
-  agents_[agent.value].tasks.for_each(lives(), [&](Slot slot) {
+  agents_[agent.value].tasks.for_each(is_live(), [&](Slot slot) {
     Task& task = tasks_[slot];
-    task.awaited = false;
-    left_some |= task.outlives;
-    if (task.outlives) return;
+    task.agent_alive = false;
+    left_some |= task.checkpointed;
+    if (task.checkpointed) return;
     stop(task, clock_.now());
     release(slot);
   });
@@ -95,10 +95,10 @@ void SimLauncher::leave(NodeId agent) {
 
 // Kills the checkpointed tasks that the ended process `agent` left running, unless a newer agent
 // process has started at its place. Called when the recovery timeout expires.
-void SimLauncher::give_up(NodeId agent, Time now) {
+void SimLauncher::abandon_tasks(NodeId agent, Time now) {
   if (newest_[agents_[agent.value].place.value] != agent) return;
-  agents_[agent.value].tasks.for_each(lives(), [&](Slot slot) {
-    if (tasks_[slot].over) return;
+  agents_[agent.value].tasks.for_each(is_live(), [&](Slot slot) {
+    if (tasks_[slot].ended) return;
     tasks_[slot].killed = true;
     end(slot, now);
   });
@@ -147,30 +147,30 @@ void SimLauncher::launch_at(NodeId node, const RunTask& run, Time arrival) {
           .started = started,
           .mark = mark,
           .generation = generation,
-          .launches = script.outcome != ScriptedEnd::LaunchFail,
+          .starts_ok = script.outcome != ScriptedEnd::LaunchFail,
           .ends_failed = script.outcome != ScriptedEnd::Finish,
-          .outlives = run.checkpoint};
-  agent.tasks.add({slot, generation}, lives());
-  if (task.outlives) outliving_.insert(tag_of(agent.place, framework, info->name), slot);
+          .checkpointed = run.checkpoint};
+  agent.tasks.add({slot, generation}, is_live());
+  if (task.checkpointed) checkpointed_.insert(tag_of(agent.place, framework, info->name), slot);
   if (watch_ != nullptr) watch_->launched(run_of(task), now);
 
-  if (!task.launches) return agenda_.add(doer_, started, slot, mark);
+  if (!task.starts_ok) return agenda_.add(doer_, started, slot, mark);
   usage_.begin(framework, *info->resources, started, now);
-  const Time told = troubles_->any() ? delayed_report(agent.place, started) : started;
-  loop_.post(node, TaskStarted{framework, info->name}, told);
+  const Time reported_at = troubles_->any() ? delayed_report(agent.place, started) : started;
+  loop_.post(node, TaskStarted{framework, info->name}, reported_at);
   if (ends_by_itself(script)) agenda_.add(doer_, started + script.runs, slot, mark);
 }
 
 Slot SimLauncher::find(const Agent& agent, FrameworkId framework, const Text& name) const {
   Slot found = kNoSlot;
-  agent.tasks.for_each(lives(), [&](Slot slot) {
+  agent.tasks.for_each(is_live(), [&](Slot slot) {
     if (tasks_[slot].framework == framework && tasks_[slot].info->name == name) found = slot;
   });
   return found;
 }
 
-Slot SimLauncher::find_outliving(Place place, FrameworkId framework, const Text& name) const {
-  return outliving_.find(tag_of(place, framework, name), [&](Slot slot) {
+Slot SimLauncher::find_checkpointed(Place place, FrameworkId framework, const Text& name) const {
+  return checkpointed_.find(tag_of(place, framework, name), [&](Slot slot) {
     const Task& task = tasks_[slot];
     return task.framework == framework && task.info->name == name &&
            agents_[task.agent.value].place == place;
@@ -180,7 +180,7 @@ Slot SimLauncher::find_outliving(Place place, FrameworkId framework, const Text&
 void SimLauncher::check(NodeId node, const RunTask& run, CheckPurpose purpose) {
   if (guest_ != nullptr && guest_->check(node, run, purpose)) return;
   const Slot found = find(agents_[node.value], run.framework, run.task->name);
-  if (found == kNoSlot || tasks_[found].over) return;
+  if (found == kNoSlot || tasks_[found].ended) return;
   const std::int32_t value =
       check_value(run, purpose, troubles_->at(place_of(node), Trouble::FailChecks));
   loop_.post(node, TaskChecked{run.framework, run.task->name, purpose, value}, clock_.now());
@@ -189,20 +189,20 @@ void SimLauncher::check(NodeId node, const RunTask& run, CheckPurpose purpose) {
 void SimLauncher::recover(NodeId node, FrameworkId framework, const Text& name) {
   if (guest_ != nullptr && guest_->recover(node, framework, name)) return;
   const Time now = clock_.now();
-  const Slot slot = find_outliving(agents_[node.value].place, framework, name);
+  const Slot slot = find_checkpointed(agents_[node.value].place, framework, name);
   if (slot == kNoSlot) {
     return loop_.post(node, TaskEnded{framework, name, TaskState::Gone}, now);
   }
   Task& task = tasks_[slot];
-  task.awaited = true;
-  if (task.over) return loop_.post(node, end_of(task), now);
-  if (task.launches) loop_.post(node, TaskStarted{framework, name}, std::max(now, task.started));
+  task.agent_alive = true;
+  if (task.ended) return loop_.post(node, end_of(task), now);
+  if (task.starts_ok) loop_.post(node, TaskStarted{framework, name}, std::max(now, task.started));
 }
 
 void SimLauncher::reap(NodeId node, FrameworkId framework, const Text& name) {
   if (guest_ != nullptr && guest_->reap(node, framework, name)) return;
-  const Slot slot = find_outliving(agents_[node.value].place, framework, name);
-  if (slot != kNoSlot && tasks_[slot].over) release(slot);
+  const Slot slot = find_checkpointed(agents_[node.value].place, framework, name);
+  if (slot != kNoSlot && tasks_[slot].ended) release(slot);
 }
 
 void SimLauncher::kill(NodeId node, FrameworkId framework, const Text& name, Duration grace) {
@@ -218,7 +218,7 @@ void SimLauncher::kill_at(NodeId node, FrameworkId framework, const Text& name,
   if (found == kNoSlot) return;
 
   Task& task = tasks_[found];
-  if (task.killed || task.over || !task.launches) return;
+  if (task.killed || task.ended || !task.starts_ok) return;
   const TaskScript script = script_of(*task.info);
   const Duration latency = kill_latency_.draw(kKill, agent.place.value, agent.kills++);
   const bool obeys = ends_by_itself(script) && !script.lingers;
@@ -234,7 +234,7 @@ void SimLauncher::kill_at(NodeId node, FrameworkId framework, const Text& name,
 }
 
 void SimLauncher::due(std::uint64_t what, std::uint32_t mark, Time now) {
-  if ((what & kAgentBit) != 0) return give_up({static_cast<std::uint32_t>(what)}, now);
+  if ((what & kAgentBit) != 0) return abandon_tasks({static_cast<std::uint32_t>(what)}, now);
   const auto slot = static_cast<Slot>(what);
   if (tasks_[slot].mark == mark) end(slot, now);
 }
@@ -246,7 +246,7 @@ TaskEnded SimLauncher::end_of(const Task& task) {
   } else if (task.ends_failed) {
     ended.state = TaskState::Failed;
   }
-  if (!task.launches) ended.reason = StatusReason::ContainerLaunchFailed;
+  if (!task.starts_ok) ended.reason = StatusReason::ContainerLaunchFailed;
   return ended;
 }
 
@@ -254,11 +254,12 @@ void SimLauncher::end(Slot slot, Time now) {
   Task& task = tasks_[slot];
   TaskEnded ended = end_of(task);
   if (watch_ != nullptr) watch_->ended(run_of(task), ended.state, now);
-  const Time told = troubles_->any() ? delayed_report(agents_[task.agent.value].place, now) : now;
-  if (task.awaited) loop_.post(task.agent, std::move(ended), told);
+  const Time reported_at =
+      troubles_->any() ? delayed_report(agents_[task.agent.value].place, now) : now;
+  if (task.agent_alive) loop_.post(task.agent, std::move(ended), reported_at);
   stop(task, now);
-  if (!task.outlives) return release(slot);
-  task.over = true;
+  if (!task.checkpointed) return release(slot);
+  task.ended = true;
   ++task.mark;
 }
 
@@ -283,9 +284,9 @@ void SimLauncher::prefetch(std::uint64_t what, int step) const {
 // do this itself, because it handles the event immediately after due() posts it.
 void SimLauncher::prefetch_report(const Task& task, int step) const {
   if (!loop_.dispatcher().alive(task.agent)) return;
-  scout_.value.framework = task.framework;
-  scout_.value.task = task.info->name;
-  Event event{Body::adopt(&scout_), {}, {}};
+  prefetch_body_.value.framework = task.framework;
+  prefetch_body_.value.task = task.info->name;
+  Event event{Body::adopt(&prefetch_body_), {}, {}};
   loop_.dispatcher().prefetch(task.agent, event, step);
   static_cast<void>(event.body.release());
 }
@@ -293,14 +294,14 @@ void SimLauncher::prefetch_report(const Task& task, int step) const {
 // Reports to the observer and to Usage that the task has released its resources.
 void SimLauncher::stop(const Task& task, Time now) {
   if (watch_ != nullptr) watch_->gone(run_of(task), now);
-  if (task.launches) usage_.end(task.framework, *task.info->resources, task.started, now);
+  if (task.starts_ok) usage_.end(task.framework, *task.info->resources, task.started, now);
 }
 
 void SimLauncher::release(Slot slot) {
   Task& task = tasks_[slot];
   Agent& agent = agents_[task.agent.value];
-  if (task.outlives) {
-    outliving_.erase(tag_of(agent.place, task.framework, task.info->name), slot);
+  if (task.checkpointed) {
+    checkpointed_.erase(tag_of(agent.place, task.framework, task.info->name), slot);
   }
   agent.tasks.drop();
   ++task.mark;
@@ -312,8 +313,8 @@ void SimLauncher::release(Slot slot) {
 void SimLauncher::vanish(NodeId agent) {
   if (agent.value >= agents_.size()) return;
   if (guest_ != nullptr) guest_->vanish(place_of(agent));
-  agents_[agent.value].tasks.for_each(lives(), [&](Slot slot) {
-    if (!tasks_[slot].over) stop(tasks_[slot], clock_.now());
+  agents_[agent.value].tasks.for_each(is_live(), [&](Slot slot) {
+    if (!tasks_[slot].ended) stop(tasks_[slot], clock_.now());
     release(slot);
   });
 }

@@ -75,7 +75,7 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   void suffer(const Troubles& troubles) { troubles_ = &troubles; }
   // Sets the function that tells whether a task has a container image, which the task's script does
   // not say. The fault FailImages affects only such tasks.
-  void find_images_with(std::function<bool(const TaskInfo&)> has_image) {
+  void set_image_test(std::function<bool(const TaskInfo&)> has_image) {
     has_image_ = std::move(has_image);
   }
   // Sets a predicate that is asked at each launch. The launch fails if the predicate returns true.
@@ -91,7 +91,7 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
 
   // Sets the guest launcher, or removes it if `guest` is null. The accessors below expose the state
   // that a guest shares with this launcher.
-  void host(GuestLauncher* guest) { guest_ = guest; }
+  void set_guest(GuestLauncher* guest) { guest_ = guest; }
   [[nodiscard]] Place place_of(NodeId agent) const { return agents_[agent.value].place; }
   [[nodiscard]] const Troubles& troubles() const { return *troubles_; }
   [[nodiscard]] Usage& usage() { return usage_; }
@@ -116,14 +116,15 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
     // Distinguishes the tasks that use this slot one after another. It changes when the slot is
     // released.
     std::uint32_t generation = 0;
-    bool launches = true;
+    bool starts_ok = true;
     bool killed = false;
     bool ends_failed = false;
-    // True if the task is checkpointed. Such a task stays in outliving_ until it is reaped.
-    bool outlives = false;
-    bool awaited = true;  // True if the agent process that launched or recovered the task is alive.
+    // True if the task is checkpointed. Such a task stays in checkpointed_ until it is reaped.
+    bool checkpointed = false;
+    bool agent_alive =
+        true;  // True if the agent process that launched or recovered the task is alive.
     // True if the task has ended, and its record is kept only until it is reaped.
-    bool over = false;
+    bool ended = false;
   };
   static_assert(sizeof(Task) == 48);
   struct Agent {
@@ -150,10 +151,10 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   void end(Slot slot, Time now);
   void stop(const Task& task, Time now);
   void release(Slot slot);
-  void give_up(NodeId agent, Time now);
+  void abandon_tasks(NodeId agent, Time now);
   [[nodiscard]] Slot find(const Agent& agent, FrameworkId framework, const Text& name) const;
-  [[nodiscard]] Slot find_outliving(Place place, FrameworkId framework, const Text& name) const;
-  [[nodiscard]] auto lives() const {
+  [[nodiscard]] Slot find_checkpointed(Place place, FrameworkId framework, const Text& name) const;
+  [[nodiscard]] auto is_live() const {
     return
         [this](Roster::Entry entry) { return tasks_[entry.slot].generation == entry.generation; };
   }
@@ -162,7 +163,7 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
             task.agent,
             task.framework,
             *task.info,
-            task.launches,
+            task.starts_ok,
             task.started};
   }
 
@@ -181,8 +182,9 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   std::vector<Slot> free_;
   std::vector<Agent> agents_;   // Indexed by node id.
   std::vector<NodeId> newest_;  // The most recent agent process at each place.
-  SlotIndex outliving_;  // The slots of the checkpointed tasks, by place, framework and task name.
-  mutable BodyNode<TaskEnded> scout_{
+  SlotIndex
+      checkpointed_;  // The slots of the checkpointed tasks, by place, framework and task name.
+  mutable BodyNode<TaskEnded> prefetch_body_{
       // A reusable event body that stands in for the upcoming TaskEnded event during prefetching.
       TaskEnded{}};
   GuestLauncher* guest_ = nullptr;

@@ -48,7 +48,7 @@ void SimNetwork::join(NodeId node, Place place) {
   CHECK(!nodes_[node.value].up);
   nodes_[node.value].place = place;
   nodes_[node.value].up = true;
-  nodes_[node.value].computer = true;
+  nodes_[node.value].computer_up = true;
 }
 
 bool SimNetwork::reaches(NodeId from, NodeId to) const {
@@ -70,9 +70,9 @@ void SimNetwork::open(NodeId from, NodeId peer) {
   Time answered = now + latency_.draw(kOpen, entity, 0) + latency_.draw(kOpen, entity, 1);
   if (!reaches(from, peer)) {
     const Node& there = nodes_[peer.value];
-    const bool refused = there.computer && links_.passes(nodes_[from.value].place, there.place);
-    const Time told = refused ? answered : now + detected_within_;
-    return loop_.post(from, SessionClosed{peer, {}}, told);
+    const bool refused = there.computer_up && links_.passes(nodes_[from.value].place, there.place);
+    const Time notified_at = refused ? answered : now + detected_within_;
+    return loop_.post(from, SessionClosed{peer, {}}, notified_at);
   }
   if (troubles_->any() && refuses(from, peer, answered)) {
     return loop_.post(from, SessionClosed{peer, {}}, answered);
@@ -81,8 +81,8 @@ void SimNetwork::open(NodeId from, NodeId peer) {
   CHECK(id.value >= sessions_.size());
   sessions_.resize(id.value);
   sessions_.push_back({{from, peer}, {answered, now}, {}, entity, true});
-  enlist(from, id);
-  enlist(peer, id);
+  attach_session(from, id);
+  attach_session(peer, id);
   loop_.post(from, SessionOpened{peer, id}, answered);
   if (life_mean_ > Duration{}) {
     const Duration life = choices_.exponential(life_mean_, kBreak, entity, 0);
@@ -95,7 +95,7 @@ std::uint64_t SimNetwork::next_entity(Place opener) {
   return (std::uint64_t{opener.value} << 32U) | ++opens_[opener.value];
 }
 
-void SimNetwork::enlist(NodeId node, SessionId session) {
+void SimNetwork::attach_session(NodeId node, SessionId session) {
   Node& entry = nodes_[node.value];
   if (entry.sessions.size() > 2 * std::size_t{entry.open_sessions} + 8) {
     std::erase_if(entry.sessions, [this](SessionId id) { return !is_open(id); });
@@ -112,7 +112,7 @@ std::optional<Time> SimNetwork::carry(NodeId from, SessionId id, const Body& mes
   const std::uint64_t ordinal = 2 * ++session.count[to] + to;
   const Duration latency = latency_.draw(kMessage, session.entity, ordinal);
   Time at = clock_.now() + latency;
-  if ((troubles_->any() && !impede(session, ordinal, at)) ||
+  if ((troubles_->any() && !apply_faults(session, ordinal, at)) ||
       (master_costs_.used() && !add_costs(from, session.ends[to], message, at))) {
     lose(id);
     return std::nullopt;
@@ -209,10 +209,10 @@ void SimNetwork::lose(SessionId id, bool late) {
     const Time opened =
         side == Opener && session.count[Opener] == 0 ? session.last[Opener] : Time{};
     const NodeId peer = session.ends[side == Opener ? Acceptor : Opener];
-    const Time told = std::max(opened, clock_.now() + noticed);
-    loop_.post(session.ends[side], SessionClosed{peer, id}, told);
+    const Time notified_at = std::max(opened, clock_.now() + noticed);
+    loop_.post(session.ends[side], SessionClosed{peer, id}, notified_at);
     if (late) {
-      agenda_.add(doer_, told, id.value, side == Opener ? HushOpener : HushAcceptor);
+      agenda_.add(doer_, notified_at, id.value, side == Opener ? MuteOpener : MuteAcceptor);
     } else {
       loop_.mute(id, session.ends[side]);
     }
@@ -230,7 +230,7 @@ void SimNetwork::leave(NodeId node) {
 
 void SimNetwork::vanish(NodeId node) {
   nodes_[node.value].up = false;
-  nodes_[node.value].computer = false;
+  nodes_[node.value].computer_up = false;
   for (const SessionId id : nodes_[node.value].sessions) lose(id);
   nodes_[node.value].sessions.clear();
   watches_.lose(node, clock_.now());
@@ -259,8 +259,8 @@ void SimNetwork::arrive(Inboxes::Message message, Time now) {
 void SimNetwork::due(std::uint64_t what, std::uint32_t mark, Time now) {
   const SessionId session{static_cast<std::uint32_t>(what)};
   if (mark == Break) return lose(session);
-  if (mark == HushOpener) return loop_.mute(session, sessions_[session.value].ends[Opener]);
-  if (mark == HushAcceptor) return loop_.mute(session, sessions_[session.value].ends[Acceptor]);
+  if (mark == MuteOpener) return loop_.mute(session, sessions_[session.value].ends[Opener]);
+  if (mark == MuteAcceptor) return loop_.mute(session, sessions_[session.value].ends[Acceptor]);
   const auto slot = static_cast<std::uint32_t>(what);
   Inboxes::Message message = std::exchange(arrivals_[slot], {});
   arrivals_free_.push_back(slot);

@@ -69,7 +69,7 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   [[nodiscard]] bool reaches(NodeId from, NodeId to) const;
 
   // Returns true if the computer on which this process started has not ended since then.
-  [[nodiscard]] bool has_computer(NodeId node) const { return nodes_[node.value].computer; }
+  [[nodiscard]] bool has_computer(NodeId node) const { return nodes_[node.value].computer_up; }
 
   // Breaks the session if it is open. If `late` is true, messages in flight can still arrive until
   // their receiver notices the break. Otherwise they are dropped.
@@ -89,7 +89,7 @@ class SimNetwork final : public Transport, private Agenda::Doer {
 
  private:
   enum Side : std::uint32_t { Opener, Acceptor };
-  enum Mark : std::uint32_t { Break, Arrive, HushOpener, HushAcceptor };
+  enum Mark : std::uint32_t { Break, Arrive, MuteOpener, MuteAcceptor };
 
   struct Session {
     NodeId ends[2];          // The two nodes of the session, indexed by Side.
@@ -102,19 +102,20 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   };
   struct Node {
     Place place;
-    bool up = false;        // True while the process is alive.
-    bool computer = false;  // True while the process's computer is up.
+    bool up = false;           // True while the process is alive.
+    bool computer_up = false;  // True while the process's computer is up.
     std::vector<SessionId> sessions;
     std::uint32_t open_sessions = 0;
   };
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   [[nodiscard]] bool answers(NodeId from, NodeId peer) const;
   [[nodiscard]] bool has_previous_release(const Session& session) const;
-  [[nodiscard]] bool impede(const Session& session, std::uint64_t ordinal, Time& arrival) const;
+  [[nodiscard]] bool apply_faults(const Session& session, std::uint64_t ordinal,
+                                  Time& arrival) const;
   [[nodiscard]] bool add_costs(NodeId from, NodeId to, const Body& message, Time& arrival);
   [[nodiscard]] bool refuses(NodeId from, NodeId peer, Time& answered) const;
   [[nodiscard]] Side side_of(const Session& session, NodeId node) const;
-  void enlist(NodeId node, SessionId session);
+  void attach_session(NodeId node, SessionId session);
   std::uint64_t next_entity(Place opener);
   void end(Session& session);
   void finish(SessionId id, Side closing);

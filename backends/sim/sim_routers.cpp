@@ -13,8 +13,8 @@ namespace meseta {
 namespace {
 
 // The interval between rounds while some table entry has not been routed yet.
-constexpr Duration kBusyRound = milliseconds(50);
-constexpr Duration kCalmRound = milliseconds(500);
+constexpr Duration kBusyInterval = milliseconds(50);
+constexpr Duration kIdleInterval = milliseconds(500);
 constexpr Site kTableJitter{"routers.jitter"};
 
 void apply_update(const std::shared_ptr<const services::NetworkUpdate>& update,
@@ -43,12 +43,12 @@ SimRouters::SimRouters(World& world, const ProcessControl& processes, Agenda& ag
   agenda_.add(doer_, world.now(), 0);
 }
 
-void SimRouters::follow_leader(Time now) {
+void SimRouters::sync_leader(Time now) {
   const Master* const leader = world_.leader();
   const bool leads = leader != nullptr && leader->leading();
   if (leads ? tables_ && epoch_ == leader->epoch() : !tables_) return;
   tables_.reset();
-  follows_ = false;
+  has_entries_ = false;
   entries_.clear();
   routed_.clear();
   for (Session& session : sessions_) session = {};
@@ -63,7 +63,7 @@ void SimRouters::follow_leader(Time now) {
   while (world_.master(leader_.value) != leader) ++leader_.value;
 }
 
-void SimRouters::follow_services() {
+void SimRouters::sync_services() {
   const std::uint32_t own = *world_.cast().services_index();
   if (world_.scheduler(own) == nullptr) return;
   const auto& policy = static_cast<const services::ServicesPolicy&>(*world_.policy(own));
@@ -85,23 +85,23 @@ void SimRouters::follow_services() {
     routed_.erase(name);
     tables_->remove(entry->key());
   }
-  follows_ = true;
+  has_entries_ = true;
 }
 
-void SimRouters::tell_scheduler(Time now) {
+void SimRouters::notify_scheduler(Time now) {
   const NodeId node = processes_.seat(Boot::Role::Scheduler, *world_.cast().services_index()).node;
-  if (std::exchange(scheduler_, node) != node) told_.clear();
-  if (!node.valid() || told_ == routed_) return;
+  if (std::exchange(scheduler_, node) != node) reported_.clear();
+  if (!node.valid() || reported_ == routed_) return;
   for (const bool is_routed : {false, true}) {
-    const Table& others = is_routed ? told_ : routed_;
-    for (const auto& [name, entry] : is_routed ? routed_ : told_) {
+    const Table& others = is_routed ? reported_ : routed_;
+    for (const auto& [name, entry] : is_routed ? routed_ : reported_) {
       if (const auto same = others.find(name); same != others.end() && same->second == entry)
         continue;
       const auto kind = static_cast<std::uint32_t>(Driver::AlarmKind::Policy);
       world_.loop().post(node, Alarm{kind, route_update(*entry, is_routed)}, now);
     }
   }
-  told_ = routed_;
+  reported_ = routed_;
 }
 
 void SimRouters::report(std::uint32_t agent, std::uint64_t applied) {
@@ -110,7 +110,7 @@ void SimRouters::report(std::uint32_t agent, std::uint64_t applied) {
                      {.applied = applied});
 }
 
-void SimRouters::follow_session(std::uint32_t agent, Time now) {
+void SimRouters::sync_session(std::uint32_t agent, Time now) {
   const Agent* process = world_.agent(agent);
   const Place place = place_of(agent);
   if (process != nullptr &&
@@ -150,14 +150,14 @@ void SimRouters::deliver(std::uint32_t agent, Time now) {
   if (session.updates.empty() && session.reports.empty()) routers_[agent].behind_since = kTimeMax;
 }
 
-void SimRouters::follow_computers() {
+void SimRouters::sync_computers() {
   for (std::uint32_t agent = 0; agent < routers_.size(); ++agent) {
     const Agent* const process = world_.agent(agent);
     if (process != nullptr && process->id().valid())
-      seats_[process->id().word()] = processes_.seat(Boot::Role::Agent, agent);
+      agent_processes_[process->id().word()] = processes_.seat(Boot::Role::Agent, agent);
   }
   ended_.clear();
-  for (const auto& [id, seat] : seats_) {
+  for (const auto& [id, seat] : agent_processes_) {
     if (!network_.has_computer(seat.node)) ended_.insert(id);
   }
 }
@@ -166,7 +166,7 @@ services::PeerLiveness::Agents SimRouters::unreachable_from(std::uint32_t agent)
   services::PeerLiveness::Agents unreachable = ended_;
   if (!links_.has_cuts()) return unreachable;
   const Place own = place_of(agent);
-  for (const auto& [id, seat] : seats_) {
+  for (const auto& [id, seat] : agent_processes_) {
     if (seat.place != own && !(links_.passes(own, seat.place) && links_.passes(seat.place, own)))
       unreachable.insert(id);
   }
@@ -176,7 +176,7 @@ services::PeerLiveness::Agents SimRouters::unreachable_from(std::uint32_t agent)
 void SimRouters::probe(Time now) {
   if (now < next_probe_) return;
   next_probe_ = now + services::PeerLiveness::kProbeInterval;
-  follow_computers();
+  sync_computers();
   for (std::uint32_t agent = 0; agent < routers_.size(); ++agent) {
     Router& router = routers_[agent];
     const bool runs =
@@ -187,16 +187,17 @@ void SimRouters::probe(Time now) {
 }
 
 void SimRouters::due(std::uint64_t, std::uint32_t, Time now) {
-  follow_leader(now);
+  sync_leader(now);
   bool is_busy = false;
   if (tables_ && !troubles_.at(leader_, Trouble::Pause)) {
-    follow_services();
+    sync_services();
     for (std::uint32_t agent = 0; agent < sessions_.size(); ++agent) {
-      follow_session(agent, now);
+      sync_session(agent, now);
       deliver(agent, now);
     }
     for (const services::NetworkTables::Delivery& delivery :
-         follows_ ? tables_->take_updates(now) : std::vector<services::NetworkTables::Delivery>()) {
+         has_entries_ ? tables_->take_updates(now)
+                      : std::vector<services::NetworkTables::Delivery>()) {
       std::shared_ptr<const services::NetworkUpdate> sent;
       for (std::size_t i = 0; i < delivery.links.size(); ++i) {
         const std::uint32_t agent = delivery.links[i];
@@ -215,9 +216,9 @@ void SimRouters::due(std::uint64_t, std::uint32_t, Time now) {
     is_busy = routed_.size() < entries_.size();
   }
   probe(now);
-  tell_scheduler(now);
+  notify_scheduler(now);
   if (after_round_) after_round_(now);
-  agenda_.add(doer_, now + (is_busy ? kBusyRound : kCalmRound), 0);
+  agenda_.add(doer_, now + (is_busy ? kBusyInterval : kIdleInterval), 0);
 }
 
 }  // namespace meseta

@@ -71,12 +71,12 @@ class SimRouters final : private Agenda::Doer {
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
-  void follow_leader(Time now);
-  void follow_services();
-  void follow_computers();
+  void sync_leader(Time now);
+  void sync_services();
+  void sync_computers();
   void probe(Time now);
-  void tell_scheduler(Time now);
-  void follow_session(std::uint32_t agent, Time now);
+  void notify_scheduler(Time now);
+  void sync_session(std::uint32_t agent, Time now);
   void report(std::uint32_t agent, std::uint64_t applied);
   void deliver(std::uint32_t agent, Time now);
   [[nodiscard]] Time arrival(std::uint32_t agent, Time now);
@@ -98,18 +98,18 @@ class SimRouters final : private Agenda::Doer {
   std::vector<Session> sessions_;
   Time next_probe_;
   // The latest agent process that has run with each agent id, keyed by AgentId::word().
-  std::map<std::uint64_t, ProcessControl::Seat> seats_;
+  std::map<std::uint64_t, ProcessControl::Seat> agent_processes_;
   services::PeerLiveness::Agents ended_;  // The agents whose computers have ended.
   // The following fields describe the current leader, and are reset when the leader changes.
   Epoch epoch_;
   Place leader_;
   std::optional<services::NetworkTables> tables_;
-  bool follows_ = false;  // True once tables_ has received the entries of all services.
+  bool has_entries_ = false;  // True once tables_ has received the entries of all services.
   Table entries_;
   Table routed_;
   NodeId scheduler_;
   // The entries that have been reported as routed to the scheduler process `scheduler_`.
-  Table told_;
+  Table reported_;
 };
 
 }  // namespace meseta

@@ -46,10 +46,10 @@ void SimStore::join(NodeId node, Place place, Compact shorter) {
 
 void SimStore::join_master(NodeId node, Place place) { add_node(node, place, kRegistry); }
 
-void SimStore::elect(NodeId master, Epoch epoch, Time told) {
+void SimStore::elect(NodeId master, Epoch epoch, Time notified_at) {
   CHECK(newest_ < epoch);
   newest_ = epoch;
-  nodes_[master.value].elected.emplace_back(told, epoch);
+  nodes_[master.value].elected.emplace_back(notified_at, epoch);
 }
 
 bool SimStore::unreachable(const Node& node) const {
@@ -121,12 +121,12 @@ void SimStore::finish_sync(Disk& disk, Time now) {
       fail(write, now + timeout_);
     } else if (refused(write)) {
       fail(write, now);
-    } else if (write.ticket <= node.void_to || (troubles_->any() && fails(write))) {
+    } else if (write.ticket <= node.fails_up_to || (troubles_->any() && fails(write))) {
       // The writes that the process made before it learns of this failure fail too.
-      node.void_to = node.newest;
+      node.fails_up_to = node.newest;
       fail(write, now);
     } else {
-      keep(disk, write);
+      append_record(disk, write);
       if (unreachable(node)) {
         fail(write, now + timeout_);
       } else {
@@ -138,9 +138,9 @@ void SimStore::finish_sync(Disk& disk, Time now) {
   if (disk.compact != nullptr && disk.records.size() > 2 * disk.compacted) compact(disk);
 }
 
-void SimStore::keep(Disk& disk, Write& write) {
+void SimStore::append_record(Disk& disk, Write& write) {
   disk.records.push_back(std::move(write.record));
-  if (&disk == disks_.data()) registered_.push_back(clock_.now());
+  if (&disk == disks_.data()) written_at_.push_back(clock_.now());
 }
 
 std::vector<Ref<Record>> SimStore::replace_disk(Place place, std::vector<Ref<Record>> records) {
@@ -150,15 +150,15 @@ std::vector<Ref<Record>> SimStore::replace_disk(Place place, std::vector<Ref<Rec
 std::size_t SimStore::restore_registry(Time backup) {
   Disk& disk = disks_[kRegistry];
   CHECK(disk.syncing.empty() && disk.waiting.empty());
-  const auto later = std::upper_bound(registered_.begin(), registered_.end(), backup);
-  registered_.erase(later, registered_.end());
-  disk.records.resize(registered_.size());
+  const auto later = std::upper_bound(written_at_.begin(), written_at_.end(), backup);
+  written_at_.erase(later, written_at_.end());
+  disk.records.resize(written_at_.size());
   return disk.records.size();
 }
 
 void SimStore::compact_registry(Time until) {
   Disk& disk = disks_[kRegistry];
-  const auto old = std::ranges::upper_bound(registered_, until) - registered_.begin();
+  const auto old = std::ranges::upper_bound(written_at_, until) - written_at_.begin();
   if (static_cast<std::size_t>(old) <= 2 * disk.compacted) return;
   std::vector<Record> written = registry();
   written.erase(written.begin() + old, written.end());
@@ -166,8 +166,8 @@ void SimStore::compact_registry(Time until) {
   for (Record& record : compacted_registry(written, {}))
     kept.push_back(make_ref(std::move(record)));
   disk.compacted = std::max(kept.size(), std::size_t{64});
-  registered_.erase(registered_.begin(), registered_.begin() + old);
-  registered_.insert(registered_.begin(), kept.size(), until);
+  written_at_.erase(written_at_.begin(), written_at_.begin() + old);
+  written_at_.insert(written_at_.begin(), kept.size(), until);
   kept.insert(kept.end(), disk.records.begin() + old, disk.records.end());
   disk.records = std::move(kept);
 }
@@ -213,20 +213,20 @@ void SimStore::leave(NodeId from) {
   Node& node = nodes_[from.value];
   node.up = false;
   Disk& disk = disks_[node.disk];
-  const auto is_its = [from](const Write& write) { return write.from == from; };
+  const auto matches = [from](const Write& write) { return write.from == from; };
   const auto count =
-      static_cast<std::uint64_t>(std::count_if(disk.syncing.begin(), disk.syncing.end(), is_its));
+      static_cast<std::uint64_t>(std::count_if(disk.syncing.begin(), disk.syncing.end(), matches));
   if (count > 0) {
     PROBE("store: a process ends while it writes");
     std::uint64_t kept = choices_.below(count + 1, kTorn, node.place.value, ++crashes_);
     for (Write& write : disk.syncing) {
-      if (!is_its(write) || kept == 0 || write.lost || refused(write)) continue;
-      keep(disk, write);
+      if (!matches(write) || kept == 0 || write.lost || refused(write)) continue;
+      append_record(disk, write);
       --kept;
     }
-    std::erase_if(disk.syncing, is_its);
+    std::erase_if(disk.syncing, matches);
   }
-  std::erase_if(disk.waiting, is_its);
+  std::erase_if(disk.waiting, matches);
 }
 
 std::vector<Record> SimStore::read(DiskId disk) const {

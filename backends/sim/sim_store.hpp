@@ -58,9 +58,9 @@ class SimStore final : public Store, private Agenda::Doer {
   void leave(NodeId node);
 
   // Makes the registry accept only writes with this epoch, which belongs to `master`. The master
-  // learns of its election at the time `told`. Its writes before that time still carry its earlier
-  // epoch.
-  void elect(NodeId master, Epoch epoch, Time told = {});
+  // learns of its election at the time `notified_at`. Its writes before that time still carry its
+  // earlier epoch.
+  void elect(NodeId master, Epoch epoch, Time notified_at = {});
 
   void suffer(const Troubles& troubles) { troubles_ = &troubles; }
   // Calls `then` once, halfway through the next sync that contains a record written from this
@@ -114,13 +114,14 @@ class SimStore final : public Store, private Agenda::Doer {
     std::vector<std::pair<Time, Epoch>> elected;
     bool up = false;
     bool failed = false;
-    std::uint64_t newest = 0;   // The ticket of the process's most recent write.
-    std::uint64_t void_to = 0;  // All writes with a ticket up to and including this number fail.
+    std::uint64_t newest = 0;  // The ticket of the process's most recent write.
+    std::uint64_t fails_up_to =
+        0;  // All writes with a ticket up to and including this number fail.
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   void finish_sync(Disk& disk, Time now);
-  void keep(Disk& disk, Write& write);
+  void append_record(Disk& disk, Write& write);
   void compact(Disk& disk) const;
   void interrupt(const Disk& disk, Time midway);
   // Returns the time at which the disk's current sync ends, given the active disk faults. `end` is
@@ -145,7 +146,7 @@ class SimStore final : public Store, private Agenda::Doer {
   std::function<void(NodeId)> resigned_;
 
   std::vector<Disk> disks_;       // The registry at index 0, followed by the disk of each place.
-  std::vector<Time> registered_;  // The time at which each record of the registry was written.
+  std::vector<Time> written_at_;  // The time at which each record of the registry was written.
   std::map<Place, std::function<void()>> midway_;
   std::vector<Node> nodes_;
   Epoch newest_;

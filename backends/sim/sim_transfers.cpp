@@ -13,8 +13,8 @@ namespace {
 
 constexpr Site kOrderIsLost{"transfers.lost"};
 constexpr Site kOrderIsLate{"transfers.late"};
-constexpr Site kOrderTakes{"transfers.delay"};
-constexpr Site kCopyTakes{"transfers.takes"};
+constexpr Site kOrderDuration{"transfers.delay"};
+constexpr Site kCopyDuration{"transfers.takes"};
 
 using Guarded = services::VolumeGuard::Phase;
 using CopyWork = services::DataAnswer::Work;
@@ -56,9 +56,9 @@ NodeId SimTransfers::node_of(std::uint32_t agent) const {
 // Draws the latency of an order or an answer. One message in twenty takes up to a minute, so that
 // it can arrive during a later transfer.
 Duration SimTransfers::delay() {
-  const bool is_late = choices_.below(20, kOrderIsLate, 0, ++numbers_) == 0;
-  return choices_.between(milliseconds(1), is_late ? seconds(60) : milliseconds(20), kOrderTakes, 0,
-                          numbers_);
+  const bool is_late = choices_.below(20, kOrderIsLate, 0, ++last_number_) == 0;
+  return choices_.between(milliseconds(1), is_late ? seconds(60) : milliseconds(20), kOrderDuration,
+                          0, last_number_);
 }
 
 SimTransfers::Volume& SimTransfers::volume_at(NodeId agent, const std::string& mark) {
@@ -83,9 +83,9 @@ void SimTransfers::send(AgentId agent, const services::DataOrder& order) {
     const Agent* const process = world_.agent(i);
     if (process == nullptr || process->id() != agent || !process->registered()) continue;
     const Time at = world_.now() + delay();
-    if (choices_.below(20, kOrderIsLost, 0, numbers_) == 0) continue;
-    pending_[numbers_] = {node_of(i), order};
-    agenda_.add(doer_, at, numbers_);
+    if (choices_.below(20, kOrderIsLost, 0, last_number_) == 0) continue;
+    pending_[last_number_] = {node_of(i), order};
+    agenda_.add(doer_, at, last_number_);
   }
 }
 
@@ -115,10 +115,11 @@ void SimTransfers::serve(NodeId agent, const services::DataOrder& order, Time no
       volume.work = CopyWork::Running;
       volume.filler = agent;
       volume.write = 0;
-      pending_[volume.filling = ++numbers_] = {agent, order, true};
-      agenda_.add(doer_,
-                  now + choices_.between(milliseconds(100), seconds(20), kCopyTakes, 0, numbers_),
-                  numbers_);
+      pending_[volume.filling = ++last_number_] = {agent, order, true};
+      agenda_.add(
+          doer_,
+          now + choices_.between(milliseconds(100), seconds(20), kCopyDuration, 0, last_number_),
+          last_number_);
     }
     answer.guard = volume.guard;
     answer.in_use = volume.tasks > 0;
@@ -132,7 +133,7 @@ void SimTransfers::serve(NodeId agent, const services::DataOrder& order, Time no
   const NodeId scheduler =
       processes_.seat(Boot::Role::Scheduler, *world_.cast().services_index()).node;
   const Time at = now + delay();
-  if (!scheduler.valid() || choices_.below(20, kOrderIsLost, 0, numbers_) == 0) return;
+  if (!scheduler.valid() || choices_.below(20, kOrderIsLost, 0, last_number_) == 0) return;
   world_.loop().post(scheduler,
                      MessageToFramework{.executor = Text(SimulatedServices::kDataAnswer),
                                         .data = Text(services::data_bytes(answer))},

@@ -38,7 +38,7 @@ class SimTransfers final : public Checker, private Agenda::Doer {
 
  private:
   // The location of a volume: its disk, and its mark (see services::volume_mark()).
-  using Where = std::pair<SimVolumes::DiskId, std::string>;
+  using Location = std::pair<SimVolumes::DiskId, std::string>;
   struct Volume {
     services::VolumeGuard guard;
     // The mark of the original volume in which this volume's data were first created.
@@ -80,11 +80,11 @@ class SimTransfers final : public Checker, private Agenda::Doer {
   Agenda::DoerId doer_;
   Choices choices_;
   const Troubles& troubles_;
-  std::uint64_t numbers_ = 0;
+  std::uint64_t last_number_ = 0;
   std::map<std::uint64_t, Pending> pending_;
-  std::map<Where, Volume> volumes_;
+  std::map<Location, Volume> volumes_;
   // The volume of each running task, by the task's place and name.
-  std::map<std::pair<Place, Text>, Where> users_;
+  std::map<std::pair<Place, Text>, Location> users_;
   // The state of each set of data across all its copies, keyed by Volume::origin.
   std::map<std::string, Data> data_;
   // The origin of the data on which each instance last started, keyed by service and index.

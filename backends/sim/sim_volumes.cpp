@@ -9,7 +9,7 @@ namespace meseta {
 namespace {
 
 constexpr Site kVolumeIsHuge{"volumes.huge"};
-constexpr Site kVolumeTakes{"volumes.takes"};
+constexpr Site kVolumeDuration{"volumes.takes"};
 constexpr Site kVolumeFails{"volumes.fails"};
 
 }  // namespace
@@ -29,11 +29,11 @@ void SimVolumes::reformat(Place place) {
 
 void SimVolumes::change(NodeId agent, const ApplyOperation& request) {
   const Place place = agents_.at(agent).place;
-  const std::uint64_t number = ++numbers_;
+  const std::uint64_t number = ++last_number_;
   const bool huge =
       request.to.empty() && choices_.below(3, kVolumeIsHuge, place.value, number) == 0;
   const Duration half = choices_.between(milliseconds(1), huge ? seconds(30) : milliseconds(5),
-                                         kVolumeTakes, place.value, number);
+                                         kVolumeDuration, place.value, number);
   const Time done = std::max(clock_.now() + half, troubles_->until(place, Trouble::HungDisk));
   if (done == kTimeMax) return;
   requests_[number] = {agent, request,
@@ -44,14 +44,14 @@ void SimVolumes::change(NodeId agent, const ApplyOperation& request) {
 void SimVolumes::due(std::uint64_t what, std::uint32_t, Time) {
   const Request request = requests_.extract(what).mapped();
   if (!loop_.alive(request.agent)) return;
-  const Text error = carry_out(request, what);
+  const Text error = apply(request, what);
   const OperationState state = error.empty() ? OperationState::Finished : OperationState::Failed;
   loop_.post(request.agent,
              OperationUpdate{{.uuid = request.wanted.uuid, .state = state, .message = error}},
              request.answered);
 }
 
-Text SimVolumes::carry_out(const Request& request, std::uint64_t number) {
+Text SimVolumes::apply(const Request& request, std::uint64_t number) {
   const auto [place, disk] = agents_.at(request.agent);
   const auto odds = static_cast<std::uint32_t>(troubles_->size(place, Trouble::FailingDisk));
   // The folder of a service's volume is erased even if the removal fails below. This simulates the
@@ -65,7 +65,7 @@ Text SimVolumes::carry_out(const Request& request, std::uint64_t number) {
     if (troubles_->at(place, Trouble::FullDisk)) return Text("No space left on device");
     Folder& folder = folders_[disk][folder_of(volume)];
     if (folder.written) return Text("The volume's folder already contains data");
-    folder.made_for = volume.disk->container_path;
+    folder.container_path = volume.disk->container_path;
   }
   return {};
 }

@@ -20,7 +20,7 @@ namespace meseta {
 class SimVolumes final : public VolumeStore, private Agenda::Doer {
  public:
   struct Folder {
-    Text made_for;  // The container path of the volume for which the folder was created.
+    Text container_path;  // The container path of the volume for which the folder was created.
     bool written = false;
   };
   // The folders of one disk, keyed by the result of folder_of().
@@ -36,7 +36,7 @@ class SimVolumes final : public VolumeStore, private Agenda::Doer {
 
   void change(NodeId agent, const ApplyOperation& request) override;
 
-  void suffer(const Troubles& troubles) { troubles_ = &troubles; }
+  void set_troubles(const Troubles& troubles) { troubles_ = &troubles; }
   void join(NodeId agent, Place place);
   void reformat(Place place);
 
@@ -48,7 +48,7 @@ class SimVolumes final : public VolumeStore, private Agenda::Doer {
   [[nodiscard]] static std::string folder_of(const Resource& volume);
 
  private:
-  struct Seat {
+  struct AgentDisk {
     Place place;
     DiskId disk = 0;
   };
@@ -60,7 +60,7 @@ class SimVolumes final : public VolumeStore, private Agenda::Doer {
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   // Applies the request to the agent's disk. Returns an error message, or an empty text on success.
-  [[nodiscard]] Text carry_out(const Request& request, std::uint64_t number);
+  [[nodiscard]] Text apply(const Request& request, std::uint64_t number);
 
   Loop& loop_;
   const SimClock& clock_;
@@ -68,11 +68,11 @@ class SimVolumes final : public VolumeStore, private Agenda::Doer {
   Agenda::DoerId doer_;
   Choices choices_;
   const Troubles* troubles_ = &Troubles::none();
-  std::map<NodeId, Seat> agents_;
+  std::map<NodeId, AgentDisk> agents_;
   std::map<Place, DiskId> disks_;
   std::map<DiskId, Folders> folders_;
   std::map<std::uint64_t, Request> requests_;
-  std::uint64_t numbers_ = 0;
+  std::uint64_t last_number_ = 0;
 };
 
 }  // namespace meseta

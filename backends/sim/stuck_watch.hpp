@@ -15,21 +15,21 @@ namespace meseta {
 
 class StuckWatch {
  public:
-  // Sets the waiting time `patience_` so long that all resources are offered again within it,
+  // Sets the waiting time `timeout_` so long that all resources are offered again within it,
   // whatever happened before.
-  explicit StuckWatch(const Scenario& scenario) : patience_(liveness_bound(scenario)) {
+  explicit StuckWatch(const Scenario& scenario) : timeout_(liveness_bound(scenario)) {
     Duration refused;
     for (const FrameworkSpec& framework : scenario.frameworks) {
       refused = std::max(refused, framework.refuse_seconds);
     }
-    patience_ = patience_ + std::min(refused, days(1));
+    timeout_ = timeout_ + std::min(refused, days(1));
   }
 
   // Updates the decision. `waits` is true if tasks are waiting and only an offer can change that.
   void look(bool waits, Time now) {
     if (!waits) since_ = kTimeMax;
     if (waits && since_ == kTimeMax) since_ = now;
-    stuck_ = since_ != kTimeMax && now - since_ >= patience_;
+    stuck_ = since_ != kTimeMax && now - since_ >= timeout_;
   }
   // Makes the final decision when no event will ever happen again. If tasks are waiting, the run is
   // stuck at once, without the usual waiting time.
@@ -37,7 +37,7 @@ class StuckWatch {
   [[nodiscard]] bool stuck() const { return stuck_; }
 
  private:
-  Duration patience_;
+  Duration timeout_;
   Time since_ = kTimeMax;
   bool stuck_ = false;
 };

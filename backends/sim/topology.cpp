@@ -23,10 +23,10 @@ std::uint32_t Topology::domain_at(std::string_view path) {
   const std::size_t slash = path.rfind('/');
   const std::uint32_t parent =
       domain_at(slash == std::string_view::npos ? std::string_view() : path.substr(0, slash));
-  const auto made = static_cast<std::uint32_t>(domains_.size());
+  const auto new_domain = static_cast<std::uint32_t>(domains_.size());
   domains_.push_back({.path = std::string(path), .parent = parent});
-  domains_[parent].children.push_back(made);
-  return made;
+  domains_[parent].children.push_back(new_domain);
+  return new_domain;
 }
 
 void Topology::collect(std::uint32_t domain, std::vector<std::uint32_t>& agents) const {

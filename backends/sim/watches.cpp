@@ -43,8 +43,8 @@ void Watches::watch(NodeId from, NodeId peer, Duration interval, std::uint32_t m
                     .misses_max = misses_max,
                     .mark = mark,
                     .generation = generation};
-  node(from).watches.add({slot, generation}, lives());
-  node(peer).watched.add({slot, generation}, lives());
+  node(from).watches.add({slot, generation}, is_live());
+  node(peer).watched.add({slot, generation}, is_live());
   slots_.insert(watch_key(from, peer), slot);
   set_answers(slot, answers, now);
 }
@@ -57,8 +57,8 @@ void Watches::unwatch(NodeId from, NodeId peer) {
 void Watches::lose(NodeId lost, Time now) {
   if (lost.value >= nodes_.size()) return;
   const Node& gone = nodes_[lost.value];
-  gone.watches.for_each(lives(), [this](std::uint32_t slot) { retire(slot); });
-  gone.watched.for_each(lives(), [&](std::uint32_t slot) { set_answers(slot, false, now); });
+  gone.watches.for_each(is_live(), [this](std::uint32_t slot) { retire(slot); });
+  gone.watched.for_each(is_live(), [&](std::uint32_t slot) { set_answers(slot, false, now); });
 }
 
 Watches::Node& Watches::node(NodeId id) {
@@ -77,7 +77,7 @@ void Watches::retire(std::uint32_t slot) {
   free_.push_back(slot);
 }
 
-void Watches::plan(std::uint32_t slot, Time at) {
+void Watches::schedule(std::uint32_t slot, Time at) {
   agenda_.add(doer_, at, slot, ++watches_[slot].mark);
 }
 
@@ -88,7 +88,7 @@ void Watches::set_answers(std::uint32_t slot, bool answers, Time now) {
   if (answers) {
     watch.answered_from = watch.ping_at_or_after(now);
     if (watch.silent) {
-      plan(slot, watch.answered_from + round_trip_);
+      schedule(slot, watch.answered_from + round_trip_);
     } else if (watch.answered_from < watch.silent_at()) {
       // The peer answers again before it counts as silent, so the planned report is cancelled.
       ++watch.mark;
@@ -103,7 +103,7 @@ void Watches::set_answers(std::uint32_t slot, bool answers, Time now) {
   if (watch.silent) {
     ++watch.mark;
   } else {
-    plan(slot, watch.silent_at());
+    schedule(slot, watch.silent_at());
   }
 }
 
@@ -118,7 +118,7 @@ void Watches::due(std::uint64_t what, std::uint32_t mark, Time now) {
     return;
   }
   loop_.post(watch.from, PeerSilent{watch.peer, watch.missed_from}, now);
-  if (watch.answers) plan(slot, watch.answered_from + round_trip_);
+  if (watch.answers) schedule(slot, watch.answered_from + round_trip_);
 }
 
 }  // namespace meseta

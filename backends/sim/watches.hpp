@@ -73,9 +73,9 @@ class Watches final : private Agenda::Doer {
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   void set_answers(std::uint32_t slot, bool answers, Time now);
-  void plan(std::uint32_t slot, Time at);
+  void schedule(std::uint32_t slot, Time at);
   void retire(std::uint32_t slot);
-  [[nodiscard]] auto lives() const {
+  [[nodiscard]] auto is_live() const {
     return
         [this](Roster::Entry entry) { return watches_[entry.slot].generation == entry.generation; };
   }

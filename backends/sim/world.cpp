@@ -45,11 +45,11 @@ constexpr Duration kAssemblyMax = minutes(1);
 // A call of look() walks over all tasks of the leader. To bound its share of the run time, the next
 // call waits for this number of turns per task.
 constexpr std::uint64_t kTurnsPerTaskSeen = 16;
-constexpr std::uint64_t kTurnsPerLookMin = 100;
+constexpr std::uint64_t kTurnsPerInspectionMin = 100;
 
 // Returns the options with a start time late enough that no process's local time is negative, even
 // with the largest clock offset.
-World::Options bounded(World::Options options, const Scenario& scenario) {
+World::Options with_safe_start(World::Options options, const Scenario& scenario) {
   options.start = std::max(options.start, Time{} + scenario.network.clock_offset_max);
   return options;
 }
@@ -79,7 +79,7 @@ void add_new(std::vector<FrameworkId>& ids, FrameworkId id) {
 World::World(const Scenario& scenario, Census& census, Options options)
     : scenario_(scenario),
       census_(census),
-      options_(bounded(std::move(options), scenario)),
+      options_(with_safe_start(std::move(options), scenario)),
       choices_(options_.seed),
       cast_(scenario, options_.seed, census),
       clock_(options_.start),
@@ -133,8 +133,8 @@ World::World(const Scenario& scenario, Census& census, Options options)
   loop_.watch_queue(options_.queues);
   agenda_.watch_queue(options_.queues);
   store_.on_step_down([this](NodeId node) { election_.step_down(node); });
-  limited_ = network_.inboxes().used() && scenario.policy.rate_limits != RateLimits{};
-  if (limited_) network_.inboxes().ask(*this);
+  rate_limited_ = network_.inboxes().used() && scenario.policy.rate_limits != RateLimits{};
+  if (rate_limited_) network_.inboxes().ask(*this);
 
   processes_.resize(processes_of(cast_));
 
@@ -177,7 +177,7 @@ void World::begin() {
   // should cost no time.
   network_.master_costs().begin(scenario_.costs, cast_.count(Boot::Role::Agent));
   if (direct_) direct_->begin();
-  if (scenario_.duration) last_ = options_.start + *scenario_.duration;
+  if (scenario_.duration) stop_at_ = options_.start + *scenario_.duration;
   for (std::uint32_t i = 0; i < cast_.count(Boot::Role::Scheduler); ++i) {
     boot(Boot::Role::Scheduler, i);
   }
@@ -185,7 +185,7 @@ void World::begin() {
   faults_ = std::make_unique<Faults>(Faults::World{control, cast_, loop_, clock_, agenda_, network_,
                                                    store_, launcher_, election_, checkers_},
                                      scenario_, options_.start);
-  if (volumes_) volumes_->suffer(faults_->troubles());
+  if (volumes_) volumes_->set_troubles(faults_->troubles());
   if (options_.thorough && AvailabilityChecker::applies_to(scenario_)) {
     checkers_.own(std::make_unique<AvailabilityChecker>(*this, faults_->troubles()));
   }
@@ -285,7 +285,7 @@ void World::vanish(Boot::Role role, std::uint32_t index) {
   if (role == Boot::Role::Agent) launcher_.vanish(gone.last);
   if (direct_) direct_->vanish(gone.last);
   for (const std::shared_ptr<SimJobs>& jobs : jobs_) jobs->vanish(gone.last);
-  bury(role, gone);
+  clean_up_process(role, gone);
 }
 
 void World::end(Boot::Role role, std::uint32_t index) {
@@ -293,7 +293,7 @@ void World::end(Boot::Role role, std::uint32_t index) {
   if (!gone.node.valid()) return;
   network_.leave(gone.node);
   if (role == Boot::Role::Agent) launcher_.leave(gone.node);
-  bury(role, gone);
+  clean_up_process(role, gone);
 }
 
 void World::pause(Boot::Role role, std::span<const std::uint32_t> indices) {
@@ -318,7 +318,7 @@ void World::reformat(Boot::Role role, std::uint32_t index) {
 
 // Does the cleanup that is common to all ways in which a process can end. Does nothing if the
 // process has already ended.
-void World::bury(Boot::Role role, Process& gone) {
+void World::clean_up_process(Boot::Role role, Process& gone) {
   if (!gone.node.valid()) return;
   const NodeId node = std::exchange(gone.node, {});
   store_.leave(node);
@@ -331,7 +331,7 @@ void World::bury(Boot::Role role, Process& gone) {
   loop_.remove(node);
   if (gone.actor.master != nullptr) {
     if (gone.actor.master->leading()) failover_.begin(clock_.now());
-    add(past_, gone.actor.master->stats());
+    add(past_stats_, gone.actor.master->stats());
   }
   if (gone.actor.driver != nullptr) add_new(gone.frameworks, gone.actor.driver->id());
   gone.actor = {};
@@ -362,13 +362,13 @@ bool World::turn(Time until) {
 
 void World::run_until(Time until) {
   assemble();
-  while (!over_ && !stopped_) {
-    const Time bound = std::min(until, last_);
+  while (!ended_ && !stopped_) {
+    const Time bound = std::min(until, stop_at_);
     if (turn(std::min(bound, series_.next()))) {
       after_turn();
     } else if (series_.next() > bound) {
       clock_.advance(std::max(clock_.now(), bound));
-      if (bound == last_) finish();
+      if (bound == stop_at_) finish();
       return;
     } else if (bound == kTimeMax && agenda_.next() == kTimeMax && loop_.next() == kTimeMax &&
                (!direct_ || direct_->next() == kTimeMax)) {
@@ -377,7 +377,7 @@ void World::run_until(Time until) {
     } else {
       clock_.advance(series_.next());
       series_.add(point());
-      if (turns_ >= next_look_) look();
+      if (turns_ >= next_inspection_) inspect();
     }
   }
 }
@@ -409,7 +409,7 @@ void World::charge_calls() {
 }
 
 void World::after_turn() {
-  if (limited_) charge_calls();
+  if (rate_limited_) charge_calls();
   if (cast_.has_job_chains()) {
     for (const std::uint32_t framework : cast_.take_frameworks_to_wake()) {
       const NodeId node = process(Boot::Role::Scheduler, framework).node;
@@ -422,12 +422,12 @@ void World::after_turn() {
         [this](std::uint32_t index) { return scheduler(index); }, clock_.now());
   }
   series_.see(launcher_.usage().running(), census_.total().pending);
-  if (last_ == kTimeMax) {
+  if (stop_at_ == kTimeMax) {
     stuck_.look(census_.stuck() && faults_->plan().pending() == 0, clock_.now());
     // During the first instant the frameworks have not submitted their tasks yet.
     if ((census_.over() && clock_.now() > options_.start) || stuck_.stuck()) {
       end_ = clock_.now();
-      last_ = end_ + options_.linger;
+      stop_at_ = end_ + options_.linger;
     }
   }
   if (++turns_ % kTurnsPerProgress == 0 && options_.progress) {
@@ -436,25 +436,25 @@ void World::after_turn() {
 }
 
 void World::finish() {
-  over_ = true;
+  ended_ = true;
   if (direct_) direct_->catch_up();
-  if (scenario_.duration || last_ == kTimeMax) end_ = clock_.now();
+  if (scenario_.duration || stop_at_ == kTimeMax) end_ = clock_.now();
   series_.close(point());
-  look();
+  inspect();
 }
 
-void World::look() {
-  const Sight seen = sight();
+void World::inspect() {
+  const Sight seen = snapshot();
   checkers_.look(seen);
   const Master* const leading = leader();
   std::uint64_t walked = seen.frameworks.size() + (leading == nullptr ? 0 : leading->tasks());
   // With the direct simulation, the leader has no record of most tasks, so the cost of a look
   // depends on the number of agents.
   if (direct_) walked += agents_up_;
-  next_look_ = turns_ + std::max(kTurnsPerLookMin, kTurnsPerTaskSeen * walked);
+  next_inspection_ = turns_ + std::max(kTurnsPerInspectionMin, kTurnsPerTaskSeen * walked);
 }
 
-Sight World::sight() const {
+Sight World::snapshot() const {
   Sight seen{.now = clock_.now(), .leader = {}, .counts = census_.total(), .frameworks = {}};
   if (faults_) seen.calm_since = faults().calm_since();
   const Master* const leading = leader();
@@ -515,7 +515,7 @@ const Master* World::leader() const {
 }
 
 MasterStats World::master_stats() const {
-  MasterStats sum = past_;
+  MasterStats sum = past_stats_;
   for (const Process& living : processes_) {
     if (living.actor.master != nullptr) add(sum, living.actor.master->stats());
   }

@@ -55,7 +55,7 @@ class World final : private ProcessControl, private Inboxes::Gate {
   void run_until(Time until);
   // Stops the run. If this is called while an event is handled, that event is the last one.
   void stop() { stopped_ = true; }
-  [[nodiscard]] bool over() const { return over_; }
+  [[nodiscard]] bool over() const { return ended_; }
   // Returns true if the run was ended because its waiting tasks can never be placed.
   [[nodiscard]] bool stuck() const { return stuck_.stuck(); }
   // Adds a checker, which must outlive the world.
@@ -65,7 +65,7 @@ class World final : private ProcessControl, private Inboxes::Gate {
   [[nodiscard]] Time now() const { return clock_.now(); }
   // Returns the time at which the run ended, not counting WorldOptions::linger. Returns the current
   // time if the run has not ended.
-  [[nodiscard]] Time end() const { return over_ ? end_ : now(); }
+  [[nodiscard]] Time end() const { return ended_ ? end_ : now(); }
 
   [[nodiscard]] const Scenario& scenario() const { return scenario_; }
   [[nodiscard]] const ScenarioComponents& cast() const { return cast_; }
@@ -120,7 +120,7 @@ class World final : private ProcessControl, private Inboxes::Gate {
   [[nodiscard]] Seat seat(Boot::Role role, std::uint32_t index) const override;
   [[nodiscard]] Skew skew(Boot::Role role, std::uint32_t index) const override;
   [[nodiscard]] std::optional<std::uint32_t> leading_master() const override;
-  void bury(Boot::Role role, Process& gone);
+  void clean_up_process(Boot::Role role, Process& gone);
   [[nodiscard]] bool lets_through(NodeId node, SessionId session, Time now) const override;
   void charge_calls();
   Process& process(Boot::Role role, std::uint32_t index);
@@ -133,8 +133,8 @@ class World final : private ProcessControl, private Inboxes::Gate {
   void after_turn();
   void finish();
   [[nodiscard]] Point point() const;
-  [[nodiscard]] Sight sight() const;
-  void look();
+  [[nodiscard]] Sight snapshot() const;
+  void inspect();
 
   const Scenario& scenario_;
   Census& census_;
@@ -161,20 +161,21 @@ class World final : private ProcessControl, private Inboxes::Gate {
 
   // The time at which the simulation stops, or kTimeMax while that is unknown. It is known from the
   // start if the scenario has a duration.
-  Time last_ = kTimeMax;
+  Time stop_at_ = kTimeMax;
   Time end_;
   StuckWatch stuck_;
-  bool over_ = false;
+  bool ended_ = false;
   bool stopped_ = false;
   std::uint32_t agents_up_ = 0;
-  bool limited_ = false;  // True if the scenario has rate limits and messages take time to handle.
-  NodeId charged_;        // The leader whose calls are counted in calls_charged_.
+  bool rate_limited_ =
+      false;        // True if the scenario has rate limits and messages take time to handle.
+  NodeId charged_;  // The leader whose calls are counted in calls_charged_.
   // The number of calls that the leader `charged_` has taken from its rate-limit queues.
   std::uint64_t calls_charged_ = 0;
   std::uint64_t turns_ = 0;
-  // The value of turns_ from which on the next call of look() is due.
-  std::uint64_t next_look_ = 0;
-  MasterStats past_;  // The summed statistics of the master processes that have ended.
+  // The value of turns_ from which on the next call of inspect() is due.
+  std::uint64_t next_inspection_ = 0;
+  MasterStats past_stats_;  // The summed statistics of the master processes that have ended.
   Series series_;
   // The simulation that replaces messages with `detail: placement`. Null if the scenario is
   // simulated in full detail.

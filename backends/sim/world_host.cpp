@@ -11,7 +11,7 @@ namespace meseta {
 void WorldHost::adopt(World& world) {
   world_ = &world;
   // A world whose end time is set does not try to detect the end of the run by itself.
-  world.last_ = kTimeMax - Duration{1};
+  world.stop_at_ = kTimeMax - Duration{1};
 }
 
 ProcessComponent WorldHost::create(Boot::Role role, std::uint32_t index) {
@@ -23,7 +23,7 @@ void WorldHost::boot_cluster() { world_->boot_cluster(); }
 
 void WorldHost::begin_run() {
   world_->begin_now();
-  faults()->operators().leave_others_changes();
+  faults()->operators().allow_other_operators();
 }
 
 void WorldHost::add_fault(const FaultSpec& fault) {
@@ -55,8 +55,8 @@ bool WorldHost::step(Time until) {
   return true;
 }
 
-void WorldHost::look() {
-  if (world_->turns_ >= world_->next_look_) world_->look();
+void WorldHost::inspect() {
+  if (world_->turns_ >= world_->next_inspection_) world_->inspect();
 }
 
 }  // namespace meseta

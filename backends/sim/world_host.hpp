@@ -42,7 +42,7 @@ class WorldHost {
   [[nodiscard]] Time next() const { return std::min(agenda().next(), loop().next()); }
   // Lets the checkers inspect the components' tables. This is expensive, so it is skipped unless
   // enough steps have run since the last inspection.
-  void look();
+  void inspect();
 
  private:
   friend class World;

@@ -31,10 +31,10 @@ PlayedLauncher::PlayedLauncher(const PlayedTasks::Ground& ground, TaskRules rule
       executors_(ground.real_executors != nullptr ? *ground.real_executors : played_executors_),
       first_agent_(world_.cast().count(Boot::Role::Master)),
       machines_(world_.cast().count(Boot::Role::Agent)) {
-  host_.host(this);
+  host_.set_guest(this);
 }
 
-PlayedLauncher::~PlayedLauncher() { host_.host(nullptr); }
+PlayedLauncher::~PlayedLauncher() { host_.set_guest(nullptr); }
 
 // Returns the machine of the agent or executor `from`. Returns nothing for an executor that has
 // ended, which may still be handling events that were in transit.

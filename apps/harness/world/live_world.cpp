@@ -242,7 +242,7 @@ void LiveWorld::Parts::at(Time instant, std::function<void()> work) {
 void LiveWorld::Parts::start_scenario() {
   begin_run();
   if (options_.framework_observer != nullptr) {
-    faults()->plan().tell([this](const Fault& fault, bool begins) {
+    faults()->plan().set_listener([this](const Fault& fault, bool begins) {
       tell_of_fault(*options_.framework_observer, world().cast(), fault, begins);
     });
   }
@@ -255,7 +255,7 @@ void LiveWorld::Parts::start_scenario() {
 
 void LiveWorld::Parts::keep_up(Time real) {
   next_upkeep_ = real + kUpkeepInterval;
-  look();
+  inspect();
   store().compact_registry(world().now() - Duration{fault_kind(Trouble::RestoreRegistry).size_max});
   if (const auto speed = pace_.take_lag(real); speed && hooks_.lags) hooks_.lags(*speed);
   if (!hooks_.violated) return;

@@ -49,9 +49,9 @@ std::string shortfall_lines(const Verdict& verdict) {
 bool can_reach(const Scenario& scenario, std::string_view probe) {
   using enum FaultSpec::Kind;
   if (probe.starts_with("volumes:")) return keeps_volumes(scenario);
-  if (probe == "launcher: a card fails") return concerns(scenario, FailCard);
-  if (probe == "launcher: an image fails") return concerns(scenario, FailImages);
-  if (probe == "framework: takes all free room") return concerns(scenario, TakeRoom);
+  if (probe == "launcher: a card fails") return can_draw(scenario, FailCard);
+  if (probe == "launcher: an image fails") return can_draw(scenario, FailImages);
+  if (probe == "framework: takes all free room") return can_draw(scenario, TakeRoom);
   const auto updates = [](const FrameworkSpec& one) {
     return std::ranges::count(one.changes, services::Change::Kind::Restart,
                               &services::Change::kind) > 0;
@@ -89,7 +89,7 @@ Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
                   .simulated = campaign.simulated(),
                   .shortfalls = campaign.shortfalls()};
   for (const FaultSpec::Kind kind : request.kinds) {
-    if (!concerns(request.scenario, kind)) continue;
+    if (!can_draw(request.scenario, kind)) continue;
     ++verdict.kinds_total;
     if (!campaign.kinds().contains(kind)) verdict.kinds_missing.emplace_back(fault_kind(kind).name);
   }

@@ -40,9 +40,9 @@ bool has_cost(const Scenario& scenario, std::string_view type) {
 }
 
 std::string saturation_warning(const MasterLoad& load) {
-  if (load.left_out_wait_max >= kSaturationMin) {
+  if (load.bypassed_wait_max >= kSaturationMin) {
     return "the master would be saturated: the messages of jobs would wait up to " +
-           to_text(load.left_out_wait_max) +
+           to_text(load.bypassed_wait_max) +
            " for it, but with detail: placement they do not; set detail=full to see the effect";
   }
   if (load.wait_max < kSaturationMin) return {};
@@ -65,7 +65,7 @@ std::string session_limit_warning(const Scenario& scenario, const MasterLoad& lo
     if (cheapest == Duration{} || (cost.base > Duration{} && cost.base < cheapest))
       cheapest = cost.base;
   }
-  const Duration wait = std::max(load.wait_max, load.left_out_wait_max);
+  const Duration wait = std::max(load.wait_max, load.bypassed_wait_max);
   if (wait.ns <= Int128{cheapest.ns} * (costs.inbox_per_session_max - 1)) return {};
   return "a session may have reached costs.inbox_per_session_max: messages waited up to " +
          to_text(wait) +

@@ -54,7 +54,7 @@ void Recovery::wait(Time deadline) {
     const bool in_time = world_.now() < deadline;
     const bool waits = agrees ? in_time && waits_for_goal() : in_time || any_framework_ended();
     if (!waits || world_.over()) return;
-    world_.run_until(world_.now() + kRecoveryLookInterval);
+    world_.run_until(world_.now() + kRecoveryCheckInterval);
   }
 }
 
@@ -63,16 +63,16 @@ void Recovery::hold(Time deadline) {
   const Time end = std::min(world_.now() + kHoldTime, deadline);
   std::vector<Watch> watches;
   watches.reserve(goals_.size());
-  for (const Goal& goal : goals_) watches.push_back({world_.now(), own_ends(goal)});
+  for (const Goal& goal : goals_) watches.push_back({world_.now(), ended_tasks(goal)});
   while (world_.now() < end && !world_.over()) {
-    world_.run_until(world_.now() + kRecoveryLookInterval);
-    note_lapses(watches);
+    world_.run_until(world_.now() + kRecoveryCheckInterval);
+    record_lapses(watches);
   }
   wait(deadline);
 }
 
 // Returns the number of tasks that the goal counts and that have finished or failed.
-std::uint64_t Recovery::own_ends(const Goal& goal) const {
+std::uint64_t Recovery::ended_tasks(const Goal& goal) const {
   std::uint64_t ends = 0;
   for (std::uint32_t i = 0; i < world_.cast().count(Boot::Role::Scheduler); ++i) {
     if (!goal.framework.empty() && world_.cast().framework(i)->name.view() != goal.framework)
@@ -82,13 +82,14 @@ std::uint64_t Recovery::own_ends(const Goal& goal) const {
   return ends;
 }
 
-void Recovery::note_lapses(std::vector<Watch>& watches) {
+void Recovery::record_lapses(std::vector<Watch>& watches) {
   const std::vector<JudgedGoal> judged = goals();
   const Time now = world_.now();
   for (std::size_t i = 0; i < judged.size(); ++i) {
     if (judged[i].status != JudgedGoal::Status::Missed || !counts_present_tasks(goals_[i])) {
-      watches[i] = {now, own_ends(goals_[i])};
-    } else if (now - watches[i].met_at > kLapseMin && own_ends(goals_[i]) == watches[i].own_ends) {
+      watches[i] = {now, ended_tasks(goals_[i])};
+    } else if (now - watches[i].met_at > kLapseMin &&
+               ended_tasks(goals_[i]) == watches[i].ended_tasks) {
       const std::string time = std::to_string((now - world_.start()) / seconds(1));
       lapses_.try_emplace(judged[i].expr,
                           judged[i].value + " at " + time + " s, after the goal had been met");

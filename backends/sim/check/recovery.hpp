@@ -23,7 +23,7 @@
 namespace meseta {
 
 // The interval at which a run is examined after its faults have healed.
-inline constexpr Duration kRecoveryLookInterval = seconds(10);
+inline constexpr Duration kRecoveryCheckInterval = seconds(10);
 
 // The reason that is shown when a goal is excused in one run, although the goal is normally judged.
 inline constexpr const char* kExcusedByRemoval = "the master removed a framework after a fault";
@@ -66,19 +66,19 @@ class Recovery {
   [[nodiscard]] std::vector<JudgedGoal> goals() const;
 
  private:
-  // The last time at which a goal was seen to be met, and the result of own_ends() for the goal at
-  // that time.
+  // The last time at which a goal was seen to be met, and the result of ended_tasks() for the goal
+  // at that time.
   struct Watch {
     Time met_at;
-    std::uint64_t own_ends = 0;
+    std::uint64_t ended_tasks = 0;
   };
 
   [[nodiscard]] JudgedGoal judge(const Goal& goal, const Summary& present) const;
   [[nodiscard]] Summary present_figures() const;
   [[nodiscard]] bool waits_for_goal() const;
   [[nodiscard]] bool any_framework_ended() const;
-  [[nodiscard]] std::uint64_t own_ends(const Goal& goal) const;
-  void note_lapses(std::vector<Watch>& watches);
+  [[nodiscard]] std::uint64_t ended_tasks(const Goal& goal) const;
+  void record_lapses(std::vector<Watch>& watches);
 
   World& world_;
   const Census& census_;

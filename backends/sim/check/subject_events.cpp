@@ -53,7 +53,7 @@ bool SubjectEvents::about_subject(const Handled& what, const std::string& line) 
 
 // Returns the line with the names of the event's nodes inserted: `node 7` becomes `node 7
 // (rack-0003)`.
-std::string SubjectEvents::named(const Handled& what, std::string line) const {
+std::string SubjectEvents::with_node_names(const Handled& what, std::string line) const {
   std::size_t begin = 0;
   for (const NodeId node : {what.target, what.event.from}) {
     if (!node.valid()) continue;
@@ -68,7 +68,7 @@ std::string SubjectEvents::named(const Handled& what, std::string line) const {
 
 // Returns one line for each message about the task that an event has sent. Such a message may never
 // arrive, so it is shown together with the event that caused it.
-std::string SubjectEvents::sent(std::span<const Want> wants) const {
+std::string SubjectEvents::describe_sends(std::span<const Want> wants) const {
   std::string all;
   for (const Want& want : wants) {
     if (task_.empty() || want.verb != Want::Verb::Send) continue;
@@ -93,9 +93,9 @@ void SubjectEvents::handled(const Handled& what, std::span<const Want> wants) {
   // If this event caused a violation, it is the last event that is kept.
   failed_ = !world_->violations().empty();
   std::string line = print(what);
-  const std::string sent = this->sent(wants);
+  const std::string sent = this->describe_sends(wants);
   const bool about = !sent.empty() || about_subject(what, line);
-  line = named(what, std::move(line)) + sent + "\n";
+  line = with_node_names(what, std::move(line)) + sent + "\n";
   if (about) keep(kept_, line);
   keep(all_, std::move(line));
 }

@@ -36,8 +36,8 @@ class SubjectEvents final : public Observer {
 
  private:
   [[nodiscard]] bool about_subject(const Handled& what, const std::string& line) const;
-  [[nodiscard]] std::string sent(std::span<const Want> wants) const;
-  [[nodiscard]] std::string named(const Handled& what, std::string line) const;
+  [[nodiscard]] std::string describe_sends(std::span<const Want> wants) const;
+  [[nodiscard]] std::string with_node_names(const Handled& what, std::string line) const;
   [[nodiscard]] const std::string& name_of(NodeId node) const;
 
   // The name of the task in quotes, as printed events show it: `"web-3"`. Empty if the failure

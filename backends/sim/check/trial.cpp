@@ -18,12 +18,12 @@ namespace meseta {
 namespace {
 
 // The interval at which the tables of the components are checked.
-constexpr Duration kLookInterval = seconds(10);
+constexpr Duration kCheckInterval = seconds(10);
 // While queued tasks are still being launched, a trial may be extended by up to this multiple of
 // the scenario's duration.
 constexpr std::int64_t kCatchUpFactor = 4;
 
-class Memory final : public Sink {
+class MemorySink final : public Sink {
  public:
   void write(std::string_view bytes) override { bytes_ += bytes; }
   [[nodiscard]] std::string take() { return std::move(bytes_); }
@@ -68,15 +68,15 @@ std::string events_about(const std::string& failure, const Scenario& scenario, D
               {.seed = scenario.seed,
                .observer = &events,
                .thorough = true,
-               .look_interval = kLookInterval});
+               .look_interval = kCheckInterval});
   events.watch(world);
   world.run_until(world.start() + lasted);
   return events.text();
 }
 
-Trial repeated(const Scenario& scenario, Duration lasted, const TrialBegan& began) {
+Trial rerun(const Scenario& scenario, Duration lasted, const TrialBegan& began) {
   Census census(framework_count(scenario));
-  World world(scenario, census, {.seed = scenario.seed, .look_interval = kLookInterval});
+  World world(scenario, census, {.seed = scenario.seed, .look_interval = kCheckInterval});
   if (began) began(world.dispatcher());
   world.run_until(world.start() + lasted);
   return {.seed = scenario.seed,
@@ -152,12 +152,12 @@ Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
   const Duration bound = liveness_bound(scenario);
   const Duration end = healed + bound + healed * kCatchUpFactor;
   scenario.duration = std::max(end, healed + bound + longest_failover(scenario));
-  if (request.known) return repeated(scenario, *request.known, began);
+  if (request.known) return rerun(scenario, *request.known, began);
 
   reset_probes();
   Census census(framework_count(scenario));
   Views views;
-  Memory memory;
+  MemorySink memory;
   const std::string configuration = request.recorded ? encode_scenario(scenario) : "";
   Recorder recorder(memory, {.seed = scenario.seed, .configuration = configuration});
   World world(scenario, census,
@@ -165,7 +165,7 @@ Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
                .observer = request.recorded ? &recorder : nullptr,
                .checker = &views,
                .thorough = true,
-               .look_interval = kLookInterval});
+               .look_interval = kCheckInterval});
   if (began) began(world.dispatcher());
 
   world.run_until(world.start() + healed);

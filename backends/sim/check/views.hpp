@@ -29,8 +29,8 @@ class Views final : public Checker {
   // knowing no tasks.
   [[nodiscard]] std::string disagreement(const World& world) const {
     if (world.leader() == nullptr) return "no master is the leader";
-    std::string found = difference("the master", master(world));
-    if (found.empty()) found = difference("its framework", frameworks(world));
+    std::string found = difference("the master", master_tasks(world));
+    if (found.empty()) found = difference("its framework", framework_tasks(world));
     if (!found.empty()) return found;
     std::size_t tasks = 0;
     for (std::uint32_t i = 0; i < world.cast().count(Boot::Role::Agent); ++i) {
@@ -47,7 +47,7 @@ class Views final : public Checker {
  private:
   using Tasks = std::vector<TaskId>;
 
-  static Tasks master(const World& world) {
+  static Tasks master_tasks(const World& world) {
     Tasks known;
     const Master& leading = *world.leader();
     const TaskTable& tasks = leading.task_table();
@@ -62,7 +62,7 @@ class Views final : public Checker {
     const Driver* const driver = world.scheduler(framework);
     return driver != nullptr && driver->ended();
   }
-  static Tasks frameworks(const World& world) {
+  static Tasks framework_tasks(const World& world) {
     Tasks known;
     for (std::uint32_t i = 0; i < world.cast().count(Boot::Role::Scheduler); ++i) {
       if (has_ended(world, i)) continue;

@@ -9,7 +9,7 @@ namespace meseta {
 
 namespace {
 
-std::optional<Text> named(const Text& name) {
+std::optional<Text> unless_empty(const Text& name) {
   return name.empty() ? std::nullopt : std::optional<Text>(name);
 }
 
@@ -25,38 +25,39 @@ const Text& user_of(const FrameworkInfo& framework, const TaskInfo& task) {
 
 }  // namespace
 
-void AuthorizationChecker::ask(const Text& principal, Action action,
-                               const std::optional<Text>& object, const char* what,
-                               Time now) const {
-  const bool by_acls = naively_permits(acls_, named(principal), action, object);
-  if (by_acls && PolicyQuestion{policy_, named(principal), action}.permits(object)) return;
-  violated(now, books_.leader(),
+void AuthorizationChecker::check_permitted(const Text& principal, Action action,
+                                           const std::optional<Text>& object, const char* what,
+                                           Time now) const {
+  const bool by_acls = naively_permits(acls_, unless_empty(principal), action, object);
+  if (by_acls && PolicyQuestion{policy_, unless_empty(principal), action}.permits(object)) return;
+  violated(now, ledger_.leader(),
            "authorization: the master let '" + principal.str() + "' " + what +
                (object ? " '" + object->str() + "'" : "") +
                (by_acls ? ", but the authorizer denies that" : ", but the ACLs deny that"));
 }
 
-void AuthorizationChecker::runs(FrameworkId framework, const TaskInfo& task, Time now) const {
-  const Ref<FrameworkInfo> info = books_.info(framework);
+void AuthorizationChecker::check_launch(FrameworkId framework, const TaskInfo& task,
+                                        Time now) const {
+  const Ref<FrameworkInfo> info = ledger_.info(framework);
   if (!info) return;
-  ask(info->principal, Action::RunTasks, user_of(*info, task), "run a task as", now);
+  check_permitted(info->principal, Action::RunTasks, user_of(*info, task), "run a task as", now);
 }
 
-void AuthorizationChecker::subscribes(FrameworkId framework, Time now) const {
-  const Ref<FrameworkInfo> info = books_.info(framework);
+void AuthorizationChecker::check_subscribe(FrameworkId framework, Time now) const {
+  const Ref<FrameworkInfo> info = ledger_.info(framework);
   if (!info) return;
   for (const Text& role : info->roles) {
-    ask(info->principal, Action::RegisterFrameworks, role, "subscribe in role", now);
+    check_permitted(info->principal, Action::RegisterFrameworks, role, "subscribe in role", now);
   }
 }
 
 // Checks an operation that reserves or unreserves resources, or creates or destroys a volume. Each
 // operation converts one resource into another, so the first entries of `from` and `to` show its
 // kind.
-void AuthorizationChecker::converts(const ApplyOperation& message, const Event& event,
-                                    Time now) const {
+void AuthorizationChecker::check_operation(const ApplyOperation& message, const Event& event,
+                                           Time now) const {
   Text principal;
-  if (const Ref<FrameworkInfo> info = books_.info(message.framework)) principal = info->principal;
+  if (const Ref<FrameworkInfo> info = ledger_.info(message.framework)) principal = info->principal;
   if (event.body.is<OperateOnAgent>()) principal = event.as<OperateOnAgent>().principal;
   const std::vector<Resource> from = message.from.list();
   const std::vector<Resource> to = message.to.list();
@@ -65,33 +66,37 @@ void AuthorizationChecker::converts(const ApplyOperation& message, const Event& 
   const Resource& after = to.front();
   const Text role(after.role());
   if (depth(before) < depth(after)) {
-    ask(principal, Action::ReserveResources, role, "reserve resources for role", now);
+    check_permitted(principal, Action::ReserveResources, role, "reserve resources for role", now);
   } else if (depth(after) < depth(before)) {
     const Text& reserver = before.reservations->back().principal;
-    ask(principal, Action::UnreserveResources, named(reserver), "unreserve resources of", now);
+    check_permitted(principal, Action::UnreserveResources, unless_empty(reserver),
+                    "unreserve resources of", now);
   } else if (after.persistent_volume() && !before.persistent_volume()) {
-    ask(principal, Action::CreateVolumes, role, "create a volume for role", now);
+    check_permitted(principal, Action::CreateVolumes, role, "create a volume for role", now);
   } else if (before.persistent_volume() && !after.persistent_volume()) {
     const Text& creator = before.disk->persistence_principal;
-    ask(principal, Action::DestroyVolumes, named(creator), "destroy a volume of", now);
+    check_permitted(principal, Action::DestroyVolumes, unless_empty(creator), "destroy a volume of",
+                    now);
   }
 }
 
 // Checks the authorization of an operator's call that made the master write to the registry.
-void AuthorizationChecker::writes(const Event& event, Time now) const {
+void AuthorizationChecker::check_write(const Event& event, Time now) const {
   const auto ask_any = [&](const Text& principal, Action action, const char* what) {
-    ask(principal, action, std::nullopt, what, now);
+    check_permitted(principal, action, std::nullopt, what, now);
   };
   const Body& call = event.body;
   if (call.is<UpdateWeights>()) {
     const auto& update = call.as<UpdateWeights>();
     for (const RoleWeight& weight : update.weights) {
-      ask(update.principal, Action::UpdateWeights, weight.role, "set the weight of role", now);
+      check_permitted(update.principal, Action::UpdateWeights, weight.role,
+                      "set the weight of role", now);
     }
   } else if (call.is<UpdateQuotas>()) {
     const auto& update = call.as<UpdateQuotas>();
     for (const QuotaConfig& quota : update.configs) {
-      ask(update.principal, Action::UpdateQuotas, quota.role, "set the quota of role", now);
+      check_permitted(update.principal, Action::UpdateQuotas, quota.role, "set the quota of role",
+                      now);
     }
   } else if (call.is<UpdateRateLimits>()) {
     ask_any(call.as<UpdateRateLimits>().principal, Action::UpdateQuotas, "set rate limits");
@@ -112,9 +117,10 @@ void AuthorizationChecker::writes(const Event& event, Time now) const {
     ask_any(call.as<MarkAgentGone>().principal, Action::MarkAgentsGone, "mark an agent gone");
   } else if (call.is<TeardownFramework>()) {
     const auto& teardown = call.as<TeardownFramework>();
-    const Ref<FrameworkInfo> info = books_.info(teardown.framework);
-    const std::optional<Text> whose = info ? named(info->principal) : std::nullopt;
-    ask(teardown.principal, Action::TeardownFrameworks, whose, "tear down a framework of", now);
+    const Ref<FrameworkInfo> info = ledger_.info(teardown.framework);
+    const std::optional<Text> whose = info ? unless_empty(info->principal) : std::nullopt;
+    check_permitted(teardown.principal, Action::TeardownFrameworks, whose,
+                    "tear down a framework of", now);
   }
 }
 
@@ -125,7 +131,7 @@ EventFilter AuthorizationChecker::watched() const {
 }
 
 void AuthorizationChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
-  if (what.target != books_.leader()) return;
+  if (what.target != ledger_.leader()) return;
   const Event& event = what.event;
   if (event.body.is<RegisterAgent>()) {
     agents_[event.session] = event.as<RegisterAgent>().principal;
@@ -136,19 +142,20 @@ void AuthorizationChecker::handled(const Handled& what, std::span<const Want> wa
     if (want.verb != Want::Verb::Send) continue;
     const Body& sent = want.body;
     if (sent.is<RunTask>()) {
-      runs(sent.as<RunTask>().framework, *sent.as<RunTask>().task, now);
+      check_launch(sent.as<RunTask>().framework, *sent.as<RunTask>().task, now);
     } else if (sent.is<RunTaskGroup>()) {
       const auto& group = sent.as<RunTaskGroup>();
-      for (const Ref<TaskInfo>& task : group.tasks) runs(group.framework, *task, now);
+      for (const Ref<TaskInfo>& task : group.tasks) check_launch(group.framework, *task, now);
     } else if (sent.is<Subscribed>()) {
-      subscribes(sent.as<Subscribed>().framework, now);
+      check_subscribe(sent.as<Subscribed>().framework, now);
     } else if (sent.is<AgentRegistered>()) {
-      ask(agents_[want.session], Action::RegisterAgents, std::nullopt, "register an agent", now);
+      check_permitted(agents_[want.session], Action::RegisterAgents, std::nullopt,
+                      "register an agent", now);
     } else if (sent.is<ApplyOperation>()) {
-      converts(sent.as<ApplyOperation>(), event, now);
+      check_operation(sent.as<ApplyOperation>(), event, now);
     }
   }
-  if (written) writes(event, now);
+  if (written) check_write(event, now);
 }
 
 }  // namespace meseta

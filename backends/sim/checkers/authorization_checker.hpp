@@ -23,20 +23,20 @@ class AuthorizationChecker final : public Checker {
   // `books` must see each event before this checker does.
   AuthorizationChecker(const LeaderBooks& books, Acls acls,
                        std::shared_ptr<const AuthorizationPolicy> policy = nullptr)
-      : books_(books), acls_(std::move(acls)), policy_(std::move(policy)) {}
+      : ledger_(books), acls_(std::move(acls)), policy_(std::move(policy)) {}
 
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:
-  void ask(const Text& principal, Action action, const std::optional<Text>& object,
-           const char* what, Time now) const;
-  void runs(FrameworkId framework, const TaskInfo& task, Time now) const;
-  void subscribes(FrameworkId framework, Time now) const;
-  void converts(const ApplyOperation& message, const Event& event, Time now) const;
-  void writes(const Event& event, Time now) const;
+  void check_permitted(const Text& principal, Action action, const std::optional<Text>& object,
+                       const char* what, Time now) const;
+  void check_launch(FrameworkId framework, const TaskInfo& task, Time now) const;
+  void check_subscribe(FrameworkId framework, Time now) const;
+  void check_operation(const ApplyOperation& message, const Event& event, Time now) const;
+  void check_write(const Event& event, Time now) const;
 
-  const LeaderBooks& books_;
+  const LeaderBooks& ledger_;
   Acls acls_;
   // The policy of the authorization module, or null if there is none.
   std::shared_ptr<const AuthorizationPolicy> policy_;

@@ -110,7 +110,7 @@ void AvailabilityChecker::launched(const Run& run, Time now) {
   Machine& machine = machines_[run.place.value - first_agent_];
   machine.used += held_by(run.task);
   const std::string name = services::service_of(run.task.name);
-  Course& course = courses_[name];
+  Progress& course = progress_[name];
   if (run.starts) {
     course.running += services::instance_of(run.task.name) == run.task.name ? 1U : 0U;
     course.short_since = kTimeMax;
@@ -138,7 +138,7 @@ void AvailabilityChecker::ended(const Run& run, TaskState state, Time now) {
   const std::string name = services::service_of(run.task.name);
   const services::Service* const service = world_.cast().services()->find(name);
   if (state == TaskState::Failed || (service != nullptr && service->terms.job)) {
-    courses_[name].excused = true;
+    progress_[name].excused = true;
   }
 }
 
@@ -146,7 +146,7 @@ void AvailabilityChecker::gone(const Run& run, Time now) {
   if (now >= until_) return;
   machines_[run.place.value - first_agent_].used -= held_by(run.task);
   if (run.starts && services::instance_of(run.task.name) == run.task.name) {
-    --courses_[services::service_of(run.task.name)].running;
+    --progress_[services::service_of(run.task.name)].running;
   }
 }
 
@@ -154,13 +154,13 @@ void AvailabilityChecker::look(const Sight& sight) {
   const services::State* const state = world_.cast().services();
   if (sight.now >= until_ || state == nullptr) return;
   for (const services::Service& service : state->services) {
-    Course& course = courses_[service.name];
+    Progress& course = progress_[service.name];
     if (!service.terms.job) check_count(service, course, sight.now);
     if (sight.now < blames_until_) check_blame(service, course, sight.now);
   }
 }
 
-void AvailabilityChecker::check_count(const services::Service& service, Course& course,
+void AvailabilityChecker::check_count(const services::Service& service, Progress& course,
                                       Time now) const {
   const services::Terms& terms = service.terms;
   const bool is_short =
@@ -180,7 +180,7 @@ void AvailabilityChecker::check_count(const services::Service& service, Course& 
   course.short_since = kTimeMax;
 }
 
-void AvailabilityChecker::check_blame(const services::Service& service, Course& course,
+void AvailabilityChecker::check_blame(const services::Service& service, Progress& course,
                                       Time now) const {
   const bool has_failed = service.stage == services::Service::Stage::Stopped || service.undone != 0;
   if (!has_failed || !course.launch_failed || course.excused) return;

@@ -49,7 +49,7 @@ class AvailabilityChecker final : public Checker {
     // True if a launch has failed here for a reason other than a failed GPU card.
     bool is_broken = false;
   };
-  struct Course {
+  struct Progress {
     std::uint32_t running = 0;
     // The time since which the service has lacked instances and started none, although an agent had
     // free capacity. kTimeMax if that is not the case.
@@ -61,8 +61,8 @@ class AvailabilityChecker final : public Checker {
   };
 
   [[nodiscard]] bool has_room(const services::Service& service) const;
-  void check_count(const services::Service& service, Course& course, Time now) const;
-  void check_blame(const services::Service& service, Course& course, Time now) const;
+  void check_count(const services::Service& service, Progress& course, Time now) const;
+  void check_blame(const services::Service& service, Progress& course, Time now) const;
 
   const World& world_;
   const Troubles& troubles_;
@@ -74,7 +74,7 @@ class AvailabilityChecker final : public Checker {
   std::vector<Machine> machines_;
   std::uint32_t failed_machines_ = 0;
   // The state of the check for each service, by service name.
-  std::map<std::string, Course> courses_;
+  std::map<std::string, Progress> progress_;
 };
 
 }  // namespace meseta

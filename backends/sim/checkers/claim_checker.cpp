@@ -68,7 +68,7 @@ void ClaimChecker::check_ends(std::uint32_t framework, NodeId node, Time now) {
        one != ends_.end() && one->first.first == framework;) {
     const Text& task = one->first.second;
     const End& end = one->second;
-    if (now - end.told <= kGrace) {
+    if (now - end.reported_at <= kGrace) {
       ++one;
       continue;
     }
@@ -76,7 +76,7 @@ void ClaimChecker::check_ends(std::uint32_t framework, NodeId node, Time now) {
       violated(now, node,
                "claims: the policy still claims task " + task.str() + ", although it was told " +
                    std::string(to_string(end.state)) + " " +
-                   std::to_string((now - end.told) / seconds(1)) + " s ago");
+                   std::to_string((now - end.reported_at) / seconds(1)) + " s ago");
     }
     one = ends_.erase(one);
   }

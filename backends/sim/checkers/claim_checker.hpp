@@ -33,7 +33,7 @@ class ClaimChecker final : public Checker {
   struct End {
     AgentId agent;
     TaskState state = TaskState::Finished;
-    Time told;
+    Time reported_at;
   };
   struct Process {
     std::uint32_t framework = 0;

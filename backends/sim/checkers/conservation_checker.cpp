@@ -9,24 +9,24 @@ std::string number(std::uint64_t n) { return std::to_string(n); }
 }  // namespace
 
 void ConservationChecker::ended(const Run& run, TaskState state, Time) {
-  const auto next = static_cast<std::uint32_t>(ran_of_.size());
+  const auto next = static_cast<std::uint32_t>(framework_ends_.size());
   const auto [slot, fresh] = slots_.insert(run.framework, next);
-  if (fresh) ran_of_.emplace_back();
+  if (fresh) framework_ends_.emplace_back();
   // A task that exceeds its deadline is killed by the launcher, but the agent reports it as failed.
   const bool has_deadline =
       run.task.supervision && run.task.supervision->completion_max > Duration{};
   if (state == TaskState::Killed && has_deadline) state = TaskState::Failed;
-  for (Ran* const ran : {&ran_, &ran_of_[*slot]}) {
+  for (EndCounts* const ran : {&ends_, &framework_ends_[*slot]}) {
     if (state == TaskState::Finished) ran->finished += run.copies;
     if (state == TaskState::Failed) ran->failed += run.copies;
   }
 }
 
 void ConservationChecker::report_once(Law law, Time now, NodeId node, const std::string& what) {
-  if (told_.insert({law, node}).second) violated(now, node, "conservation: " + what);
+  if (reported_.insert({law, node}).second) violated(now, node, "conservation: " + what);
 }
 
-void ConservationChecker::check(const Census::Counts& counts, const Ran& ran, Time now,
+void ConservationChecker::check(const Census::Counts& counts, const EndCounts& ran, Time now,
                                 NodeId node) {
   const std::uint64_t sum = counts.pending + counts.withdrawn + counts.running + counts.finished +
                             counts.failed + counts.killed + counts.lost + counts.error;
@@ -61,14 +61,14 @@ void ConservationChecker::check_leader(const Sight::Leader& leader, Time now) {
 }
 
 void ConservationChecker::look(const Sight& sight) {
-  check(sight.counts, ran_, sight.now, {});
+  check(sight.counts, ends_, sight.now, {});
   for (const Sight::Framework& framework : sight.frameworks) {
-    Ran ran;
+    EndCounts ran;
     for (const FrameworkId id : framework.ids) {
       const std::uint32_t* const slot = slots_.find(id);
       if (slot == nullptr) continue;
-      ran.finished += ran_of_[*slot].finished;
-      ran.failed += ran_of_[*slot].failed;
+      ran.finished += framework_ends_[*slot].finished;
+      ran.failed += framework_ends_[*slot].failed;
     }
     check(framework.counts, ran, sight.now, framework.node);
   }

@@ -28,20 +28,20 @@ class ConservationChecker final : public Checker {
 
  private:
   // The numbers of tasks that have really finished and failed on the agents.
-  struct Ran {
+  struct EndCounts {
     std::uint64_t finished = 0;
     std::uint64_t failed = 0;
   };
   enum class Law : std::uint8_t { Sum, Finished, Failed, Allocated, Total };
 
-  void check(const Census::Counts& counts, const Ran& ran, Time now, NodeId node);
+  void check(const Census::Counts& counts, const EndCounts& ran, Time now, NodeId node);
   void check_leader(const Sight::Leader& leader, Time now);
   void report_once(Law law, Time now, NodeId node, const std::string& what);
 
-  Ran ran_;
-  std::vector<Ran> ran_of_;
+  EndCounts ends_;
+  std::vector<EndCounts> framework_ends_;
   Lookup<FrameworkId, std::uint32_t> slots_;
-  std::set<std::pair<Law, NodeId>> told_;
+  std::set<std::pair<Law, NodeId>> reported_;
 };
 
 }  // namespace meseta

@@ -11,11 +11,11 @@ constexpr std::uint32_t kCycleTurns = 6;
 
 }  // namespace
 
-void CycleChecker::judge(const Handled& what, Time now) {
-  const PreemptionBooks::News& news = books().news();
-  if (news.elected) launches_.clear();
-  if (news.quotas || news.registered.valid()) pairs_.clear();
-  for (const auto& [task, key] : news.launched) launches_[task] = {key, now};
+void CycleChecker::check_event(const Handled& what, Time now) {
+  const PreemptionBooks::Changes& changes = ledger().changes();
+  if (changes.elected) launches_.clear();
+  if (changes.quotas || changes.registered.valid()) pairs_.clear();
+  for (const auto& [task, key] : changes.launched) launches_[task] = {key, now};
   if (what.event.body.is<Update>()) {
     const StatusUpdate& status = what.event.body.as<Update>().status;
     const auto launch = launches_.find({status.framework, status.task});
@@ -26,7 +26,7 @@ void CycleChecker::judge(const Handled& what, Time now) {
       });
     }
   }
-  for (const auto& [task, key] : news.victims) {
+  for (const auto& [task, key] : changes.victims) {
     const auto launch = launches_.extract(task);
     if (launch.empty()) continue;
     const ShapeKey& loser = launch.mapped().key;
@@ -34,8 +34,9 @@ void CycleChecker::judge(const Handled& what, Time now) {
     if (turns.count > 0 && (turns.loser != key || launch.mapped().at <= turns.latest)) continue;
     turns = {turns.count + 1, loser, now};
     if (turns.count != kCycleTurns) continue;
-    broken(now, "cycle: " + key.str() + " and " + loser.str() + " have preempted each other " +
-                    std::to_string(kCycleTurns) + " times in turn");
+    report_violation(now, "cycle: " + key.str() + " and " + loser.str() +
+                              " have preempted each other " + std::to_string(kCycleTurns) +
+                              " times in turn");
   }
 }
 

@@ -31,7 +31,7 @@ class CycleChecker final : public PreemptionRule {
     Time latest;
   };
 
-  void judge(const Handled& what, Time now) override;
+  void check_event(const Handled& what, Time now) override;
 
   // The demand and the launch time of each task that has neither ended nor been preempted.
   std::map<TaskId, Launch> launches_;

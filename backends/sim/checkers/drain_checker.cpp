@@ -26,7 +26,7 @@ void DrainChecker::handled(const Handled& what, std::span<const Want> wants, Tim
         delays_[admitted->framework] = admitted->info->drain_delay;
       }
     } else if (want.verb == Want::Verb::Send && want.body.is<Drain>()) {
-      judge(want, wants, what.target, now);
+      check_drain(want, wants, what.target, now);
     } else if (want.verb == Want::Verb::Kill && what.event.body.is<Drain>()) {
       const auto& spared = what.event.as<Drain>().spared;
       const auto& kill = want.body.as<KillTask>();
@@ -36,7 +36,8 @@ void DrainChecker::handled(const Handled& what, std::span<const Want> wants, Tim
   }
 }
 
-void DrainChecker::judge(const Want& order, std::span<const Want> wants, NodeId master, Time now) {
+void DrainChecker::check_drain(const Want& order, std::span<const Want> wants, NodeId master,
+                               Time now) {
   const auto& spared = order.body.as<Drain>().spared;
   if (spared.empty()) sparing_since_.erase(order.session);
   for (const FrameworkId framework : spared) {

@@ -20,7 +20,7 @@ class DrainChecker final : public Checker {
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:
-  void judge(const Want& order, std::span<const Want> wants, NodeId master, Time now);
+  void check_drain(const Want& order, std::span<const Want> wants, NodeId master, Time now);
 
   std::map<FrameworkId, Duration> delays_;
   std::map<SessionId, Time> sparing_since_;

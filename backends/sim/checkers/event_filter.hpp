@@ -46,7 +46,7 @@ class EventFilter {
 
   // These functions return the index of an event kind or an action in the set. Every index is less
   // than kSize.
-  [[nodiscard]] static std::size_t place(Kind heard) { return heard; }
+  [[nodiscard]] static std::size_t place(Kind kind) { return kind; }
   [[nodiscard]] static std::size_t place(const Want& want) {
     return want.verb == Want::Verb::Send ? kKinds + want.body.kind() : place(want.verb);
   }

@@ -11,11 +11,11 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kHealthLook = seconds(2);
+constexpr Duration kHealthPollInterval = seconds(2);
 // The time allowed for a registry write, a status update and one step of the services policy.
-constexpr Duration kNewsDelay = seconds(30);
+constexpr Duration kUpdateDelay = seconds(30);
 
-bool keeps_news_timely(FaultSpec::Kind kind) {
+bool keeps_updates_timely(FaultSpec::Kind kind) {
   using enum FaultSpec::Kind;
   return kind == Lose || kind == Crash || kind == FailChecks || kind == FailLaunches ||
          kind == KillTasks || kind == FailCard || kind == FailImages || kind == TakeRoom;
@@ -28,10 +28,10 @@ HealthChecker::HealthChecker(const World& world) : world_(world) {
   const Duration ping = scenario.policy.agent_ping_timeout;
   silence_max_ = std::max(ping * (scenario.policy.max_agent_ping_timeouts + 1),
                           services::AgentTimeouts().silence) +
-                 kNewsDelay;
+                 kUpdateDelay;
   for (const FaultSpec& fault : scenario.faults) {
     const Time at = world.start() + fault.at;
-    if (!keeps_news_timely(fault.kind)) listed_until_ = std::min(listed_until_, at);
+    if (!keeps_updates_timely(fault.kind)) listed_until_ = std::min(listed_until_, at);
     if (fault.kind != FaultSpec::Kind::FailChecks) kills_until_ = std::min(kills_until_, at);
   }
   if (scenario.policy.preemption.enabled) kills_until_ = world.start();
@@ -56,8 +56,8 @@ void HealthChecker::handled(const Handled& what, std::span<const Want>, Time now
   if (boots) node_ = what.target;
   if (boots || event.body.is<Elected>()) subscribed_ = kTimeMax;
   if (event.body.is<Subscribed>() && what.target == node_) subscribed_ = now;
-  if (now < next_look_ || now >= listed_until_ || subscribed_ == kTimeMax) return;
-  next_look_ = now + kHealthLook;
+  if (now < next_check_ || now >= listed_until_ || subscribed_ == kTimeMax) return;
+  next_check_ = now + kHealthPollInterval;
   const Master* const leader = world_.leader();
   if (leader == nullptr || !leader->leading() || world_.scheduler(own) == nullptr) return;
   for (const services::Service& service : world_.cast().services()->services) {

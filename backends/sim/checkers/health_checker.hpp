@@ -46,7 +46,7 @@ class HealthChecker final : public Checker {
   Time kills_until_ = kTimeMax;
   NodeId node_;  // The most recent scheduler process of the framework that runs the services.
   Time subscribed_ = kTimeMax;
-  Time next_look_;
+  Time next_check_;
   std::map<Text, Time> gone_;
   std::map<std::string, Complete> complete_;
 };

@@ -13,7 +13,7 @@ std::uint32_t latest_run(const services::Service& job) {
   return job.job.runs.empty() ? 0 : job.job.runs.back().number;
 }
 
-bool is_at_rest(const services::Service& job) {
+bool is_idle(const services::Service& job) {
   return job.stage == services::Service::Stage::Done ||
          job.stage == services::Service::Stage::Stopped;
 }
@@ -34,13 +34,13 @@ void JobChecker::handled(const Handled& what, std::span<const Want>, Time now) {
   if (event.body.is<UpdateForward>()) {
     const StatusUpdate& status = event.as<UpdateForward>().status;
     if (is_terminal(status.state) && status.state != TaskState::Finished)
-      jobs_[services::service_of(status.task)].heard_failure = true;
+      jobs_[services::service_of(status.task)].received_failure = true;
   }
   for (const services::Service& service : cast_.services()->services) {
     if (!service.terms.job) continue;
     Job& job = jobs_[service.name];
     if (service.scheduled != job.scheduled) check_schedule(service, job, now);
-    job.rests = is_at_rest(service);
+    job.idle = is_idle(service);
     if (job.run != latest_run(service)) job.began = now;
     job.run = latest_run(service);
     check_end(service, job, now);
@@ -54,7 +54,7 @@ void JobChecker::check_schedule(const services::Service& service, Job& job, Time
   const auto schedule = services::Schedule::parse(service.terms.schedule);
   if (time == kTimeMax || service.scheduled == kTimeMax || !schedule) return;
   const auto zone = services::TimeZone::parse(service.terms.zone_rule);
-  bool has_run = (job.rests && !is_at_rest(service)) || latest_run(service) > job.run ||
+  bool has_run = (job.idle && !is_idle(service)) || latest_run(service) > job.run ||
                  service.stage == services::Service::Stage::Waiting;
   const std::vector<services::JobRun>& runs = service.job.runs;
   for (int i = 0; i < kTimesMax; ++i) {
@@ -73,10 +73,10 @@ void JobChecker::check_schedule(const services::Service& service, Job& job, Time
 void JobChecker::check_end(const services::Service& service, Job& job, Time now) const {
   if (job.run == 0) return;
   const services::JobRun& run = service.job.runs.back();
-  if (run.ended == kTimeMax || std::exchange(job.judged, run.number) == run.number) return;
+  if (run.ended == kTimeMax || std::exchange(job.checked_run, run.number) == run.number) return;
   // The duration is negative if a fault has set the clock back.
   const Duration lasted = run.ended - run.began;
-  if (std::exchange(job.heard_failure, false) || run.failure.empty() || service.removed ||
+  if (std::exchange(job.received_failure, false) || run.failure.empty() || service.removed ||
       run.version != service.target.number || lasted >= absence_ || now - job.began >= absence_ ||
       lasted < Duration{}) {
     return;

@@ -27,11 +27,11 @@ class JobChecker final : public Checker {
  private:
   struct Job {
     Time scheduled = kTimeMax;
-    bool rests = true;
-    std::uint32_t run = 0;     // The number of the job's latest run.
-    Time began;                // The global time at which the latest run began.
-    std::uint32_t judged = 0;  // The number of the latest run whose end was checked.
-    bool heard_failure = false;
+    bool idle = true;
+    std::uint32_t run = 0;          // The number of the job's latest run.
+    Time began;                     // The global time at which the latest run began.
+    std::uint32_t checked_run = 0;  // The number of the latest run whose end was checked.
+    bool received_failure = false;
   };
 
   void check_schedule(const services::Service& service, Job& job, Time now) const;

@@ -92,13 +92,13 @@ void LeaderBooks::stage(const Record& record) {
   }
 }
 
-void LeaderBooks::hear(std::uint64_t stored) {
+void LeaderBooks::on_input(std::uint64_t stored) {
   while (!staged_.empty() && staged_.begin()->first <= stored) {
     apply(*staged_.extract(staged_.begin()).mapped());
   }
 }
 
-void LeaderBooks::hear(const Update& message, SessionId session) {
+void LeaderBooks::on_input(const Update& message, SessionId session) {
   const StatusUpdate& status = message.status;
   const auto sender = agent_sessions_.find(session);
   const auto task = tasks_.find({status.framework, status.task});
@@ -118,7 +118,7 @@ void LeaderBooks::convert(const ApplyOperation& operation, SessionId session) {
   operations_[operation.uuid] = {agent->second, operation.from};
 }
 
-void LeaderBooks::hear(const OperationStatus& outcome, SessionId session) {
+void LeaderBooks::on_input(const OperationStatus& outcome, SessionId session) {
   const auto operation = operations_.find(outcome.uuid);
   const auto agent = agent_sessions_.find(session);
   if (operation == operations_.end() || agent == agent_sessions_.end()) return;
@@ -130,7 +130,7 @@ void LeaderBooks::hear(const OperationStatus& outcome, SessionId session) {
 
 // Handles an acknowledgement that the leader forwards to an agent. If it acknowledges the task's
 // terminal update, the task is removed from the books.
-void LeaderBooks::forget(const AckForward& ack, SessionId session) {
+void LeaderBooks::on_acknowledged(const AckForward& ack, SessionId session) {
   const auto task = tasks_.find({ack.framework, ack.task});
   if (task == tasks_.end() || agents_[task->second.agent].session != session) return;
   if (task->second.uuid == ack.uuid && is_terminal(task->second.told)) tasks_.erase(task);
@@ -143,43 +143,43 @@ void LeaderBooks::close(SessionId session) {
     agent_sessions_.erase(agent);
   }
   framework_sessions_.erase(session);
-  greetings_.erase(session);
+  registrations_.erase(session);
   std::erase_if(offers_, [&](const auto& offer) { return offer.second.session == session; });
 }
 
-void LeaderBooks::answer(const std::vector<OfferId>& offers, SessionId session) {
+void LeaderBooks::remove_offers(const std::vector<OfferId>& offers, SessionId session) {
   for (const OfferId id : offers) {
     const auto offer = offers_.find(id);
     if (offer != offers_.end() && offer->second.session == session) offers_.erase(offer);
   }
 }
 
-void LeaderBooks::hear(const Event& event) {
+void LeaderBooks::on_input(const Event& event) {
   const Body& body = event.body;
-  if (body.is<Stored>()) hear(body.as<Stored>().ticket);
+  if (body.is<Stored>()) on_input(body.as<Stored>().ticket);
   if (body.is<SessionClosed>()) close(body.as<SessionClosed>().session);
   if (body.is<RegisterAgent>()) {
     const auto& message = body.as<RegisterAgent>();
-    greetings_[event.session].tasks = message.tasks;
-    greetings_[event.session].total = total_of(message);
-    greetings_[event.session].preempted = message.preempted;
+    registrations_[event.session].tasks = message.tasks;
+    registrations_[event.session].total = total_of(message);
+    registrations_[event.session].preempted = message.preempted;
   }
-  if (body.is<OperationUpdate>()) hear(body.as<OperationUpdate>().status, event.session);
-  if (body.is<Subscribe>()) greetings_[event.session].info = body.as<Subscribe>().info;
-  if (body.is<Update>()) hear(body.as<Update>(), event.session);
-  if (body.is<Accept>()) answer(body.as<Accept>().offers, event.session);
-  if (body.is<Decline>()) answer(body.as<Decline>().offers, event.session);
+  if (body.is<OperationUpdate>()) on_input(body.as<OperationUpdate>().status, event.session);
+  if (body.is<Subscribe>()) registrations_[event.session].info = body.as<Subscribe>().info;
+  if (body.is<Update>()) on_input(body.as<Update>(), event.session);
+  if (body.is<Accept>()) remove_offers(body.as<Accept>().offers, event.session);
+  if (body.is<Decline>()) remove_offers(body.as<Decline>().offers, event.session);
 }
 
 // Marks the agent as registered, and adds the tasks from its RegisterAgent message.
-void LeaderBooks::welcome(AgentId id, SessionId session) {
-  const auto greeting = greetings_.find(session);
+void LeaderBooks::admit_agent(AgentId id, SessionId session) {
+  const auto greeting = registrations_.find(session);
   const bool again = !agent_sessions_.insert({session, id}).second;
   Agent& agent = agents_[id];
   agent.standing = Standing::Registered;
   agent.accounted = true;
   agent.session = session;
-  if (again || greeting == greetings_.end()) return;
+  if (again || greeting == registrations_.end()) return;
   agent.total = greeting->second.total;
   std::erase_if(operations_, [&](const auto& one) { return one.second.agent == id; });
   std::set<TaskId> running;
@@ -212,47 +212,47 @@ void LeaderBooks::welcome(AgentId id, SessionId session) {
     return task.second.agent == id && is_terminal(task.second.latest) &&
            !running.contains(task.first);
   });
-  greetings_.erase(greeting);
+  registrations_.erase(greeting);
 }
 
 void LeaderBooks::launch(FrameworkId framework, const Ref<TaskInfo>& task) {
   tasks_.try_emplace({framework, task->name}, Task{.agent = task->agent, .info = task});
 }
 
-void LeaderBooks::say(const Want& want) {
+void LeaderBooks::on_output(const Want& want) {
   if (want.verb == Want::Verb::Close) return close(want.session);
   if (want.verb == Want::Verb::Persist) {
     staged_[want.owner] = want.record;
     return stage(*want.record);
   }
   if (want.verb != Want::Verb::Send) return;
-  const Body& said = want.body;
-  if (said.is<AgentRegistered>()) {
-    welcome(said.as<AgentRegistered>().agent, want.session);
-  } else if (said.is<Subscribed>()) {
-    const FrameworkId id = said.as<Subscribed>().framework;
+  const Body& body = want.body;
+  if (body.is<AgentRegistered>()) {
+    admit_agent(body.as<AgentRegistered>().agent, want.session);
+  } else if (body.is<Subscribed>()) {
+    const FrameworkId id = body.as<Subscribed>().framework;
     framework_sessions_[want.session] = id;
-    const auto greeting = greetings_.find(want.session);
-    if (greeting != greetings_.end()) frameworks_[id] = greeting->second.info;
-  } else if (said.is<Offers>()) {
-    for (const Offer& offer : said.as<Offers>().offers) {
+    const auto greeting = registrations_.find(want.session);
+    if (greeting != registrations_.end()) frameworks_[id] = greeting->second.info;
+  } else if (body.is<Offers>()) {
+    for (const Offer& offer : body.as<Offers>().offers) {
       // Offer ids increase, so the new offer belongs at the end of the map.
       offers_.insert_or_assign(offers_.end(), offer.id,
                                Offered{want.session, offer.role, offer.resources});
     }
-  } else if (said.is<Rescind>()) {
-    for (const OfferId id : said.as<Rescind>().offers) offers_.erase(id);
-  } else if (said.is<ApplyOperation>()) {
-    convert(said.as<ApplyOperation>(), want.session);
-  } else if (said.is<AckForward>()) {
-    forget(said.as<AckForward>(), want.session);
-  } else if (said.is<KillTask>() && said.as<KillTask>().preemption) {
-    const auto task = tasks_.find({said.as<KillTask>().framework, said.as<KillTask>().task});
+  } else if (body.is<Rescind>()) {
+    for (const OfferId id : body.as<Rescind>().offers) offers_.erase(id);
+  } else if (body.is<ApplyOperation>()) {
+    convert(body.as<ApplyOperation>(), want.session);
+  } else if (body.is<AckForward>()) {
+    on_acknowledged(body.as<AckForward>(), want.session);
+  } else if (body.is<KillTask>() && body.as<KillTask>().preemption) {
+    const auto task = tasks_.find({body.as<KillTask>().framework, body.as<KillTask>().task});
     if (task != tasks_.end()) task->second.preempted = true;
-  } else if (said.is<RunTask>()) {
-    launch(said.as<RunTask>().framework, said.as<RunTask>().task);
-  } else if (said.is<RunTaskGroup>()) {
-    const auto& group = said.as<RunTaskGroup>();
+  } else if (body.is<RunTask>()) {
+    launch(body.as<RunTask>().framework, body.as<RunTask>().task);
+  } else if (body.is<RunTaskGroup>()) {
+    const auto& group = body.as<RunTaskGroup>();
     for (const Ref<TaskInfo>& task : group.tasks) launch(group.framework, task);
   }
 }
@@ -267,7 +267,7 @@ void LeaderBooks::begin(const Elected& elected, NodeId leader) {
   tasks_.clear();
   offers_.clear();
   operations_.clear();
-  greetings_.clear();
+  registrations_.clear();
   agent_sessions_.clear();
   framework_sessions_.clear();
   frameworks_.clear();
@@ -289,8 +289,8 @@ void LeaderBooks::handled(const Handled& what, std::span<const Want> wants, Time
     begin(body.as<Elected>(), what.target);
   }
   if (what.target != leader_) return;
-  hear(what.event);
-  for (const Want& want : wants) say(want);
+  on_input(what.event);
+  for (const Want& want : wants) on_output(want);
 }
 
 }  // namespace meseta

@@ -89,33 +89,33 @@ class LeaderBooks final : public Checker {
 
  private:
   // The contents of the RegisterAgent or Subscribe message that a session has sent.
-  struct Greeting {
+  struct Registration {
     std::vector<RegisterAgent::Running> tasks;
     Resources total;
     Ref<FrameworkInfo> info;
     std::vector<PreemptedTask> preempted;
   };
   // An operation that was sent to an agent.
-  struct Converted {
+  struct SentOperation {
     AgentId agent;
     Resources from;
   };
 
   void begin(const Elected& elected, NodeId leader);
-  void hear(const Event& event);
-  void hear(const Update& message, SessionId session);
-  void hear(const OperationStatus& outcome, SessionId session);
-  void hear(std::uint64_t stored);
-  void say(const Want& want);
-  void welcome(AgentId agent, SessionId session);
+  void on_input(const Event& event);
+  void on_input(const Update& message, SessionId session);
+  void on_input(const OperationStatus& outcome, SessionId session);
+  void on_input(std::uint64_t stored);
+  void on_output(const Want& want);
+  void admit_agent(AgentId agent, SessionId session);
   void launch(FrameworkId framework, const Ref<TaskInfo>& task);
   void apply(const Record& record);
   void stage(const Record& record);
   void close(SessionId session);
   void drop_tasks(AgentId agent);
   void convert(const ApplyOperation& operation, SessionId session);
-  void forget(const AckForward& ack, SessionId session);
-  void answer(const std::vector<OfferId>& offers, SessionId session);
+  void on_acknowledged(const AckForward& ack, SessionId session);
+  void remove_offers(const std::vector<OfferId>& offers, SessionId session);
 
   NodeId leader_;
   Epoch epoch_;
@@ -126,8 +126,8 @@ class LeaderBooks final : public Checker {
   std::map<AgentId, Agent> agents_;
   std::map<TaskId, Task> tasks_;
   std::map<OfferId, Offered> offers_;
-  std::map<Uuid, Converted> operations_;
-  std::map<SessionId, Greeting> greetings_;  // The most recent greeting of each session.
+  std::map<Uuid, SentOperation> operations_;
+  std::map<SessionId, Registration> registrations_;  // The most recent greeting of each session.
   std::map<SessionId, AgentId> agent_sessions_;
   std::map<SessionId, FrameworkId> framework_sessions_;
   std::map<FrameworkId, Ref<FrameworkInfo>> frameworks_;

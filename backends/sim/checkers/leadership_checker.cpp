@@ -56,24 +56,24 @@ bool LeadershipChecker::linked(Place one, Place other) const {
 void LeadershipChecker::begin_calm() {
   began_ = served_at_ = world_.now();
   first_epoch_ = epoch_;
-  expects_ = true;
-  has_sound_master_ = false;
-  sound_agents_.clear();
+  rules_apply_ = true;
+  has_healthy_master_ = false;
+  healthy_agents_.clear();
   for (std::uint32_t i = 0; i < masters_ + agents_.size(); ++i) {
     bool sound = linked({i}, kQuorum);
     for (const FaultKind& fault : fault_kinds()) {
       if (!troubles_.at({i}, fault.kind)) continue;
       sound = false;
-      if (i < masters_ && !is_plain_fault(fault)) expects_ = false;
+      if (i < masters_ && !is_plain_fault(fault)) rules_apply_ = false;
     }
-    if (sound && i < masters_) has_sound_master_ = true;
-    if (sound && i >= masters_) sound_agents_.push_back(i - masters_);
+    if (sound && i < masters_) has_healthy_master_ = true;
+    if (sound && i >= masters_) healthy_agents_.push_back(i - masters_);
   }
 }
 
 void LeadershipChecker::fail(const std::string& what) {
   violated(world_.now(), {}, "leadership: " + what);
-  expects_ = false;
+  rules_apply_ = false;
 }
 
 void LeadershipChecker::check() {
@@ -89,18 +89,18 @@ void LeadershipChecker::check() {
   if (faults_pending_ != world_.faults().pending() || resignations_ != resignations) begin_calm();
   faults_pending_ = world_.faults().pending();
   resignations_ = resignations;
-  if (!expects_) return;
+  if (!rules_apply_) return;
   if (leader != nullptr && (!leader->leading() || troubles_.at(place, Trouble::Pause)))
     leader = nullptr;
-  if (has_sound_master_) check_service(leader, place);
+  if (has_healthy_master_) check_availability(leader, place);
   if (leader != nullptr) check_marking(*leader, place);
 }
 
-void LeadershipChecker::check_service(const Master* leader, Place place) {
+void LeadershipChecker::check_availability(const Master* leader, Place place) {
   // The leader can know more agents than there are computers, because a computer that has lost its
   // disk appears as two agents for a while.
   const std::size_t known = leader == nullptr ? 0 : leader->agents_known();
-  if (2 * sound_agents_.size() <= std::max(known, agents_.size())) {
+  if (2 * healthy_agents_.size() <= std::max(known, agents_.size())) {
     served_at_ = world_.now();
     first_epoch_ = epoch_;
     return;
@@ -111,18 +111,18 @@ void LeadershipChecker::check_service(const Master* leader, Place place) {
   if (leader != nullptr && linked(place, kQuorum) && !troubles_.at(place, Trouble::RefuseWrites) &&
       !troubles_.at(place, Trouble::FullDisk) && !troubles_.at(place, Trouble::CertificateEnds)) {
     std::size_t served = 0;
-    for (const std::uint32_t i : sound_agents_) {
+    for (const std::uint32_t i : healthy_agents_) {
       const Agent* const agent = world_.agent(i);
       const Slot slot =
           agent == nullptr || !agent->registered() ? kNoSlot : leader->agents().find(agent->id());
       served += slot != kNoSlot && leader->agents()[slot].state == AgentState::Registered;
     }
-    if (2 * served >= sound_agents_.size()) served_at_ = world_.now();
+    if (2 * served >= healthy_agents_.size()) served_at_ = world_.now();
   }
   // Each earlier election may have doubled the time for which a leader waits for agents.
-  const std::uint32_t terms =
+  const std::uint32_t timeouts =
       std::min(Handover::kWaitTimeoutsMax, 1U << std::min(first_epoch_.value, 31U));
-  const Duration bound = kSimulatedSessionTimeout * (terms + 3) +
+  const Duration bound = kSimulatedSessionTimeout * (timeouts + 3) +
                          AgentOptions{}.registration_backoff_max * 2 +
                          world_.scenario().network.break_detected_within;
   if (world_.now() > served_at_ + bound) {

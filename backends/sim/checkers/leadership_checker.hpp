@@ -38,7 +38,7 @@ class LeadershipChecker final : public Checker {
  private:
   void begin_calm();
   [[nodiscard]] bool linked(Place one, Place other) const;
-  void check_service(const Master* leader, Place place);
+  void check_availability(const Master* leader, Place place);
   void check_marking(const Master& leader, Place place);
   void fail(const std::string& what);
 
@@ -62,9 +62,9 @@ class LeadershipChecker final : public Checker {
   Time began_;
   Time served_at_;
   Epoch first_epoch_;
-  bool expects_ = false;
-  bool has_sound_master_ = false;
-  std::vector<std::uint32_t> sound_agents_;
+  bool rules_apply_ = false;
+  bool has_healthy_master_ = false;
+  std::vector<std::uint32_t> healthy_agents_;
 };
 
 }  // namespace meseta

@@ -31,13 +31,13 @@ class LoanChecker final : public PreemptionRule {
     Text lender;
   };
 
-  void judge(const Handled& what, Time now) override;
+  void check_event(const Handled& what, Time now) override;
   void note_delays(const Event& event, Time now);
   void check_waits(Time now);
   void check_kept(const QuotaConfig& lender, Time now) const;
-  [[nodiscard]] bool has_keeper(const Text& role) const;
-  [[nodiscard]] bool calm(Time from, Time to) const;
-  [[nodiscard]] bool plain(const ShapeKey& key) const;
+  [[nodiscard]] bool has_lending_blocker(const Text& role) const;
+  [[nodiscard]] bool is_calm(Time from, Time to) const;
+  [[nodiscard]] bool is_plain_shape(const ShapeKey& key) const;
   [[nodiscard]] Quantities returnable(AgentId agent, const QuotaConfig& lender,
                                       const ShapeKey& key) const;
   [[nodiscard]] bool fits(AgentId agent, const QuotaConfig& lender, const ShapeKey& key) const;

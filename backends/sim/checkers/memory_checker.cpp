@@ -4,7 +4,7 @@
 
 namespace meseta {
 
-void MemoryChecker::hear(const Body& body, Tasks& tasks) {
+void MemoryChecker::on_message(const Body& body, Tasks& tasks) {
   if (body.is<RunTask>()) {
     tasks.live[{body.as<RunTask>().framework, body.as<RunTask>().task->name}] = {};
   } else if (body.is<RunTaskGroup>()) {
@@ -52,7 +52,7 @@ void MemoryChecker::handled(const Handled& what, std::span<const Want> wants, Ti
   }
   Tasks* const tasks = agents_.find(what.target);
   if (tasks == nullptr) return;
-  hear(body, *tasks);
+  on_message(body, *tasks);
   for (const Want& want : wants) {
     if (want.verb != Want::Verb::Send || !want.body.is<Update>()) continue;
     const StatusUpdate& status = want.body.as<Update>().status;
@@ -74,14 +74,14 @@ void MemoryChecker::look(const Sight& sight) {
     if (tasks == nullptr) continue;
     compare("tasks", agent.tasks, tasks->live.size() + tasks->muted.size(), agent.node, sight.now);
   }
-  if (!sight.leader || sight.leader->node != books_.leader()) return;
+  if (!sight.leader || sight.leader->node != ledger_.leader()) return;
   const Sight::Leader& leader = *sight.leader;
-  compare("tasks", leader.known.tasks, books_.tasks().size(), leader.node, sight.now);
-  compare("agents", leader.known.agents, books_.agents().size(), leader.node, sight.now);
-  compare("frameworks", leader.known.frameworks, books_.frameworks().size(), leader.node,
+  compare("tasks", leader.known.tasks, ledger_.tasks().size(), leader.node, sight.now);
+  compare("agents", leader.known.agents, ledger_.agents().size(), leader.node, sight.now);
+  compare("frameworks", leader.known.frameworks, ledger_.frameworks().size(), leader.node,
           sight.now);
   if (leader.known.calls > 0) return;
-  compare("offers", leader.known.offers, books_.offers().size(), leader.node, sight.now);
+  compare("offers", leader.known.offers, ledger_.offers().size(), leader.node, sight.now);
 }
 
 }  // namespace meseta

@@ -26,7 +26,7 @@ namespace meseta {
 class MemoryChecker final : public Checker {
  public:
   // `books` must see each event before this checker does.
-  explicit MemoryChecker(const LeaderBooks& books) : books_(books) {}
+  explicit MemoryChecker(const LeaderBooks& books) : ledger_(books) {}
 
   void look(const Sight& sight) override;
 
@@ -44,10 +44,10 @@ class MemoryChecker final : public Checker {
     std::set<TaskId> muted;
   };
 
-  void hear(const Body& body, Tasks& tasks);
+  void on_message(const Body& body, Tasks& tasks);
   void compare(const char* what, std::size_t held, std::size_t needed, NodeId node, Time now) const;
 
-  const LeaderBooks& books_;
+  const LeaderBooks& ledger_;
   Lookup<NodeId, Tasks> agents_;
 };
 

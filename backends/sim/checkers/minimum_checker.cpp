@@ -21,18 +21,19 @@ std::uint32_t MinimumChecker::at_least_of(const Text& task) const {
 void MinimumChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
   const Event& event = what.event;
   if (event.body.is<Elected>()) {
-    told_ = {};
+    informed_leader_ = {};
     victims_.clear();
   }
   if (event.body.is<DeclareServices>() && !event.as<DeclareServices>().services.empty())
-    told_ = what.target;
+    informed_leader_ = what.target;
   for (const Want& want : wants) {
     if (want.verb == Want::Verb::Send && want.body.is<Drain>()) {
-      if (what.target != told_ || want.body.as<Drain>().terms.grace_max)
+      if (what.target != informed_leader_ || want.body.as<Drain>().terms.grace_max)
         unguarded_.insert(want.session);
     } else if (want.verb == Want::Verb::Send && want.body.is<KillTask>()) {
       const KillTask& kill = want.body.as<KillTask>();
-      if (kill.preemption && what.target == told_) check_preemption(kill.task, what.target, now);
+      if (kill.preemption && what.target == informed_leader_)
+        check_preemption(kill.task, what.target, now);
     } else if (want.verb == Want::Verb::Kill && event.body.is<Drain>()) {
       const Text& task = want.body.as<KillTask>().task;
       if (unguarded_.contains(event.session) || at_least_of(task) == 0) continue;

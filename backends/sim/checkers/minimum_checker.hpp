@@ -33,7 +33,7 @@ class MinimumChecker final : public Checker {
   const ScenarioComponents& cast_;
   // The leader that has received the services' declaration of `at_least`. Invalid if the current
   // leader has not.
-  NodeId told_;
+  NodeId informed_leader_;
   // The agent sessions whose drain may kill any instance, because the drain was forced or the
   // leader had no declaration of `at_least` when it sent the drain.
   std::set<SessionId> unguarded_;

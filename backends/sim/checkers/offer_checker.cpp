@@ -6,7 +6,8 @@
 
 namespace meseta {
 
-bool OfferChecker::answered(const std::vector<OfferId>& offers, SessionId session, Leader& leader) {
+bool OfferChecker::use_offers(const std::vector<OfferId>& offers, SessionId session,
+                              Leader& leader) {
   bool good = !offers.empty();
   for (const OfferId id : offers) {
     const SessionId* const offered = leader.offers.find(id);
@@ -17,16 +18,16 @@ bool OfferChecker::answered(const std::vector<OfferId>& offers, SessionId sessio
   return good;
 }
 
-void OfferChecker::accepted(const Accept& call, SessionId session, Leader& leader) {
-  if (!answered(call.offers, session, leader)) return;
+void OfferChecker::on_accept(const Accept& call, SessionId session, Leader& leader) {
+  if (!use_offers(call.offers, session, leader)) return;
   const FrameworkId framework = leader.frameworks[session];
   for_each_task(call.operations, [&](const Ref<TaskInfo>& task) {
     if (task) leader.launched.insert({framework, task->name});
   });
 }
 
-void OfferChecker::runs(FrameworkId framework, const Text& task, const Leader& leader,
-                        NodeId master, Time now) const {
+void OfferChecker::check_launch(FrameworkId framework, const Text& task, const Leader& leader,
+                                NodeId master, Time now) const {
   if (leader.launched.contains({framework, task})) return;
   violated(now, master,
            "offers: the master launched task " + task.str() + " of framework " +
@@ -44,7 +45,7 @@ void OfferChecker::handled(const Handled& what, std::span<const Want> wants, Tim
   const auto found = leaders_.find(what.target);
   if (found == leaders_.end()) return;
   Leader& leader = found->second;
-  if (body.is<Accept>()) accepted(body.as<Accept>(), what.event.session, leader);
+  if (body.is<Accept>()) on_accept(body.as<Accept>(), what.event.session, leader);
   if (body.is<RegisterAgent>()) {
     // An earlier leader has launched these tasks. This leader may send such a task again if the
     // agent loses the task before it starts.
@@ -52,7 +53,7 @@ void OfferChecker::handled(const Handled& what, std::span<const Want> wants, Tim
       leader.launched.insert({running.framework, running.task->name});
     }
   }
-  if (body.is<Decline>()) answered(body.as<Decline>().offers, what.event.session, leader);
+  if (body.is<Decline>()) use_offers(body.as<Decline>().offers, what.event.session, leader);
   for (const Want& want : wants) {
     if (want.verb != Want::Verb::Send) continue;
     const Body& sent = want.body;
@@ -64,11 +65,11 @@ void OfferChecker::handled(const Handled& what, std::span<const Want> wants, Tim
       for (const OfferId id : sent.as<Rescind>().offers) leader.offers.erase(id);
     } else if (sent.is<RunTask>()) {
       const auto& run = sent.as<RunTask>();
-      runs(run.framework, run.task->name, leader, what.target, now);
+      check_launch(run.framework, run.task->name, leader, what.target, now);
     } else if (sent.is<RunTaskGroup>()) {
       const auto& run = sent.as<RunTaskGroup>();
       for (const Ref<TaskInfo>& task : run.tasks) {
-        runs(run.framework, task->name, leader, what.target, now);
+        check_launch(run.framework, task->name, leader, what.target, now);
       }
     }
   }

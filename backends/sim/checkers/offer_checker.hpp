@@ -35,10 +35,10 @@ class OfferChecker final : public Checker {
 
   // Marks the session's offers among `offers` as used. Returns true if the list is not empty and
   // all its offers were valid for this session.
-  static bool answered(const std::vector<OfferId>& offers, SessionId session, Leader& leader);
-  static void accepted(const Accept& call, SessionId session, Leader& leader);
-  void runs(FrameworkId framework, const Text& task, const Leader& leader, NodeId master,
-            Time now) const;
+  static bool use_offers(const std::vector<OfferId>& offers, SessionId session, Leader& leader);
+  static void on_accept(const Accept& call, SessionId session, Leader& leader);
+  void check_launch(FrameworkId framework, const Text& task, const Leader& leader, NodeId master,
+                    Time now) const;
 
   std::map<NodeId, Leader> leaders_;
 };

@@ -29,7 +29,7 @@ struct ShapeKey {
 };
 
 // Returns true if `role` is the role `above` or one of its descendants.
-[[nodiscard]] bool counts_for(const Text& role, const Text& above);
+[[nodiscard]] bool is_within_role(const Text& role, const Text& above);
 [[nodiscard]] Quantities guarantee_in(const QuotaConfig& quota);
 
 class PreemptionBooks final : public Checker {
@@ -58,7 +58,7 @@ class PreemptionBooks final : public Checker {
     ShapeKey key;
   };
   // What the latest event has changed.
-  struct News {
+  struct Changes {
     bool elected = false;
     bool quotas = false;
     AgentId registered;
@@ -70,13 +70,13 @@ class PreemptionBooks final : public Checker {
     std::set<ShapeKey> lowered;
   };
 
-  // `books` must see each event before this object does.
+  // `ledger` must see each event before this object does.
   PreemptionBooks(const LeaderBooks& books, PolicySpec policy)
-      : books_(books), policy_(std::move(policy)) {}
+      : ledger_(books), policy_(std::move(policy)) {}
 
-  [[nodiscard]] const LeaderBooks& leader() const { return books_; }
+  [[nodiscard]] const LeaderBooks& leader() const { return ledger_; }
   [[nodiscard]] const PolicySpec& policy() const { return policy_; }
-  [[nodiscard]] const News& news() const { return news_; }
+  [[nodiscard]] const Changes& changes() const { return changes_; }
   [[nodiscard]] const std::map<ShapeKey, Wanted>& shapes() const { return shapes_; }
   [[nodiscard]] const std::map<OfferId, Copies>& offers() const { return offers_; }
   [[nodiscard]] const std::map<TaskId, Leaving>& leaving() const { return leaving_; }
@@ -84,21 +84,23 @@ class PreemptionBooks final : public Checker {
 
   // Returns true if the master handles the framework's calls immediately. Returns false if the
   // calls can wait in a rate-limit queue, so that the master may still be acting on older calls.
-  [[nodiscard]] bool certain(FrameworkId framework) const { return !queued_.contains(framework); }
-  // Returns true if the framework is connected, is certain(), and has not suppressed offers for the
-  // role.
-  [[nodiscard]] bool listens(FrameworkId framework, const Text& role) const;
+  [[nodiscard]] bool is_unthrottled(FrameworkId framework) const {
+    return !queued_.contains(framework);
+  }
+  // Returns true if the framework is connected, is is_unthrottled(), and has not suppressed offers
+  // for the role.
+  [[nodiscard]] bool wants_offers(FrameworkId framework, const Text& role) const;
   // Returns the number of wanted copies of the shape that are not in any outstanding offer.
   [[nodiscard]] std::uint32_t waiting(const ShapeKey& key) const;
   [[nodiscard]] bool offerable(AgentId agent) const;
 
   // Returns the leader's record of the task, or null if the task has ended or is unknown.
-  [[nodiscard]] const LeaderBooks::Task* live(const TaskId& task) const;
+  [[nodiscard]] const LeaderBooks::Task* live_task(const TaskId& task) const;
   [[nodiscard]] Text role_of(const TaskId& task) const;
   [[nodiscard]] Priority priority(FrameworkId framework, const Text& role,
                                   std::optional<Priority> own) const;
   // Returns the quotas of the role and of its ancestors, with the nearest role first.
-  [[nodiscard]] std::vector<const QuotaConfig*> over(const Text& role) const;
+  [[nodiscard]] std::vector<const QuotaConfig*> quotas_over(const Text& role) const;
 
   // The resources that a role and its descendants use.
   struct Use {
@@ -118,7 +120,7 @@ class PreemptionBooks final : public Checker {
   [[nodiscard]] bool borrows(const TaskId& task, const QuotaConfig& lender) const;
   [[nodiscard]] bool within_limits(const ShapeKey& key, bool surely) const;
 
-  // A checker that reads news() must watch the same events as this object, so that it misses no
+  // A checker that reads changes() must watch the same events as this object, so that it misses no
   // change.
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
@@ -133,16 +135,16 @@ class PreemptionBooks final : public Checker {
   void apply(const Record& record);
   void read_quotas();
   void request(FrameworkId framework, const RoleDemand& demand);
-  void hear(const Event& event);
+  void on_input(const Event& event);
   void offer(FrameworkId framework, const Offer& offer);
   void launch(const TaskId& task, const Event& event);
-  void say(const Want& want, const Event& event, Time now);
+  void on_output(const Want& want, const Event& event, Time now);
   void prune();
 
-  const LeaderBooks& books_;
+  const LeaderBooks& ledger_;
   PolicySpec policy_;
   Epoch epoch_;
-  News news_;
+  Changes changes_;
   std::map<Text, QuotaConfig> quotas_;
   std::map<FrameworkId, Client> clients_;
   std::set<FrameworkId> queued_;
@@ -150,32 +152,32 @@ class PreemptionBooks final : public Checker {
   std::map<OfferId, Copies> offers_;
   std::map<TaskId, Leaving> leaving_;
   std::map<SessionId, std::vector<Text>> suppressed_at_first_;
-  std::map<SessionId, RegisterAgent> greetings_;
+  std::map<SessionId, RegisterAgent> registrations_;
   std::map<AgentId, Text> hostnames_;
   std::set<AgentId> deactivated_;
   std::optional<std::vector<Text>> whitelist_;
 };
 
-// The base class for checkers of preemption rules. judge() is called for each event of the leader,
-// after PreemptionBooks has seen that event.
+// The base class for checkers of preemption rules. check_event() is called for each event of the
+// leader, after PreemptionBooks has seen that event.
 class PreemptionRule : public Checker {
  public:
-  explicit PreemptionRule(const PreemptionBooks& books) : books_(books) {}
+  explicit PreemptionRule(const PreemptionBooks& books) : ledger_(books) {}
 
-  [[nodiscard]] EventFilter watched() const final { return books_.watched(); }
+  [[nodiscard]] EventFilter watched() const final { return ledger_.watched(); }
   void handled(const Handled& what, std::span<const Want>, Time now) final {
-    if (what.target == books_.leader().leader()) judge(what, now);
+    if (what.target == ledger_.leader().leader()) check_event(what, now);
   }
 
  protected:
-  virtual void judge(const Handled& what, Time now) = 0;
-  [[nodiscard]] const PreemptionBooks& books() const { return books_; }
-  void broken(Time now, const std::string& what) const {
-    violated(now, books_.leader().leader(), what);
+  virtual void check_event(const Handled& what, Time now) = 0;
+  [[nodiscard]] const PreemptionBooks& ledger() const { return ledger_; }
+  void report_violation(Time now, const std::string& what) const {
+    violated(now, ledger_.leader().leader(), what);
   }
 
  private:
-  const PreemptionBooks& books_;
+  const PreemptionBooks& ledger_;
 };
 
 }  // namespace meseta

@@ -25,11 +25,11 @@ Duration patience_with(const Scenario& scenario) {
 }
 
 template <class Id>
-Time PresenceChecker::linked(const std::map<Id, Link>& links, const Id& id) const {
+Time PresenceChecker::connected_since(const std::map<Id, Link>& links, const Id& id) const {
   const auto found = links.find(id);
   if (found == links.end()) return kTimeMax;
   const Link& link = found->second;
-  const bool up = link.master == books_.leader() && open_.contains(link.session) &&
+  const bool up = link.master == ledger_.leader() && open_.contains(link.session) &&
                   nodes_.alive(link.self) && nodes_.alive(link.master);
   return up ? link.since : kTimeMax;
 }
@@ -42,7 +42,7 @@ void PresenceChecker::gone(const Run& run, Time now) {
   const TaskId task{run.framework, run.task.name};
   running_.erase({task, run.place});
   const auto belief = beliefs_.find(task);
-  if (belief != beliefs_.end()) belief->second.absent = now;
+  if (belief != beliefs_.end()) belief->second.absent_since = now;
 }
 
 bool PresenceChecker::runs(const TaskId& task) const {
@@ -50,19 +50,19 @@ bool PresenceChecker::runs(const TaskId& task) const {
   return found != running_.end() && found->first.first == task;
 }
 
-void PresenceChecker::believe(const TaskId& task, bool wanted, Time now) {
+void PresenceChecker::set_belief(const TaskId& task, bool wanted, Time now) {
   Belief& belief = beliefs_[task];
   if (belief.wanted == wanted && belief.since != Time{}) return;
   belief.wanted = wanted;
   belief.since = now;
 }
 
-void PresenceChecker::hear(const StatusUpdate& status, Time now) {
+void PresenceChecker::on_update(const StatusUpdate& status, Time now) {
   const TaskId task{status.framework, status.task};
-  if (status.state == TaskState::Error && std::exchange(beliefs_[task].doubled, false)) return;
+  if (status.state == TaskState::Error && std::exchange(beliefs_[task].name_reused, false)) return;
   const bool over = is_terminal(status.state) || status.state == TaskState::Unreachable ||
                     status.state == TaskState::Unknown;
-  believe(task, !over, now);
+  set_belief(task, !over, now);
 }
 
 EventFilter PresenceChecker::watched() const {
@@ -87,19 +87,19 @@ void PresenceChecker::handled(const Handled& what, std::span<const Want> wants, 
   // Ignore an update from an earlier session, which the master may have closed since it sent the
   // update.
   if (body.is<UpdateForward>() && frameworks_[names_[self]].session == session) {
-    hear(body.as<UpdateForward>().status, now);
+    on_update(body.as<UpdateForward>().status, now);
   }
   for (const Want& want : wants) {
     if (want.verb == Want::Verb::Close) open_.erase(want.session);
     if (want.verb != Want::Verb::Send) continue;
     const Body& sent = want.body;
-    if (sent.is<Kill>()) believe({names_[self], sent.as<Kill>().task}, false, now);
+    if (sent.is<Kill>()) set_belief({names_[self], sent.as<Kill>().task}, false, now);
     if (!sent.is<Accept>()) continue;
     for_each_task(sent.as<Accept>().operations, [&](const Ref<TaskInfo>& task) {
       if (!task) return;
       const TaskId name{names_[self], task->name};
-      beliefs_[name].doubled = beliefs_[name].wanted;
-      believe(name, true, now);
+      beliefs_[name].name_reused = beliefs_[name].wanted;
+      set_belief(name, true, now);
     });
   }
 }
@@ -116,11 +116,11 @@ void PresenceChecker::restored(std::size_t, Time) {
 void PresenceChecker::look(const Sight& sight) {
   const Time now = sight.now;
   // A restored registry may lack the removal of a framework.
-  std::erase_if(removed_, [&](const auto& one) { return !books_.removed().contains(one.first); });
-  for (const FrameworkId framework : books_.removed()) removed_.try_emplace(framework, now);
+  std::erase_if(removed_, [&](const auto& one) { return !ledger_.removed().contains(one.first); });
+  for (const FrameworkId framework : ledger_.removed()) removed_.try_emplace(framework, now);
   const auto listens = [&](FrameworkId framework) {
     const auto removed = removed_.find(framework);
-    return removed != removed_.end() ? removed->second : linked(frameworks_, framework);
+    return removed != removed_.end() ? removed->second : connected_since(frameworks_, framework);
   };
   const auto overdue = [&](Time a, Time b, Time c) {
     const Time since = std::max({a, b, c, sight.calm_since});
@@ -132,8 +132,8 @@ void PresenceChecker::look(const Sight& sight) {
     const bool wanted = belief != beliefs_.end() && belief->second.wanted;
     if (wanted && !removed_.contains(task.framework)) continue;
     const Time unwanted = wanted || belief == beliefs_.end() ? since : belief->second.since;
-    if (!overdue(unwanted, linked(agents_, place), listens(task.framework))) continue;
-    if (!told_.insert(task).second) continue;
+    if (!overdue(unwanted, connected_since(agents_, place), listens(task.framework))) continue;
+    if (!reported_.insert(task).second) continue;
     const char* const why = removed_.contains(task.framework) ? " was removed"
                             : belief == beliefs_.end()        ? " did not launch it"
                                                        : " has killed it or believes it ended";
@@ -143,8 +143,9 @@ void PresenceChecker::look(const Sight& sight) {
   }
   for (const auto& [task, belief] : beliefs_) {
     if (!belief.wanted || removed_.contains(task.framework) || runs(task)) continue;
-    if (!overdue(belief.since, belief.absent, linked(frameworks_, task.framework))) continue;
-    if (!told_.insert(task).second) continue;
+    if (!overdue(belief.since, belief.absent_since, connected_since(frameworks_, task.framework)))
+      continue;
+    if (!reported_.insert(task).second) continue;
     violated(now, {},
              "presence: " + framework_of(task) + " believes task " + task.name.str() +
                  " is running, but no agent runs it");

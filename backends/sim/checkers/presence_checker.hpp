@@ -43,7 +43,7 @@ class PresenceChecker final : public Checker {
   // `nodes` is used to find out which nodes are alive. `books` must see each event before this
   // checker does.
   PresenceChecker(const Dispatcher& nodes, const LeaderBooks& books, Options options)
-      : nodes_(nodes), books_(books), options_(options) {}
+      : nodes_(nodes), ledger_(books), options_(options) {}
 
   void launched(const Run& run, Time now) override;
   void gone(const Run& run, Time now) override;
@@ -64,23 +64,23 @@ class PresenceChecker final : public Checker {
   struct Belief {
     bool wanted = false;
     Time since;
-    Time absent;  // The time at which the task ended on the last computer that ran it.
+    Time absent_since;  // The time at which the task ended on the last computer that ran it.
     // True if the framework has launched a second task with this name. A TASK_ERROR update then
     // refers to that second task.
-    bool doubled = false;
+    bool name_reused = false;
   };
   using Running = std::pair<TaskId, Place>;
 
   // Returns the time since which the agent or framework `id` has been connected to the leader, or
   // kTimeMax if it is not connected.
   template <class Id>
-  [[nodiscard]] Time linked(const std::map<Id, Link>& links, const Id& id) const;
-  void believe(const TaskId& task, bool wanted, Time now);
-  void hear(const StatusUpdate& status, Time now);
+  [[nodiscard]] Time connected_since(const std::map<Id, Link>& links, const Id& id) const;
+  void set_belief(const TaskId& task, bool wanted, Time now);
+  void on_update(const StatusUpdate& status, Time now);
   [[nodiscard]] bool runs(const TaskId& task) const;
 
   const Dispatcher& nodes_;
-  const LeaderBooks& books_;
+  const LeaderBooks& ledger_;
   Options options_;
   Lookup<NodeId, Place> places_;  // The place of each agent process.
   std::map<Place, Link> agents_;
@@ -90,7 +90,7 @@ class PresenceChecker final : public Checker {
   std::map<FrameworkId, Time> removed_;
   std::map<TaskId, Belief> beliefs_;
   std::map<Running, Time> running_;  // The launch time of each task that really runs.
-  std::set<TaskId> told_;
+  std::set<TaskId> reported_;
 };
 
 }  // namespace meseta

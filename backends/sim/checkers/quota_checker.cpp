@@ -22,18 +22,18 @@ Quantities counted(const Resources& resources) {
 Quantities QuotaChecker::held(const Text& role) const {
   Quantities sum;
   // Reserved resources count whether they are in use or not.
-  for (const auto& [id, agent] : books_.agents()) {
+  for (const auto& [id, agent] : ledger_.agents()) {
     const auto reserved = [&](const Resource& entry) {
       return entry.reserved() && covers(role, Text(entry.role()));
     };
     if (agent.accounted) sum += agent.total.filter(reserved).scalars();
   }
-  for (const auto& [id, offer] : books_.offers()) {
+  for (const auto& [id, offer] : ledger_.offers()) {
     if (covers(role, offer.role)) sum += counted(offer.resources);
   }
-  for (const auto& [id, task] : books_.tasks()) {
+  for (const auto& [id, task] : ledger_.tasks()) {
     if (is_terminal(task.latest)) continue;
-    const Ref<FrameworkInfo> framework = books_.info(id.framework);
+    const Ref<FrameworkInfo> framework = ledger_.info(id.framework);
     const Text& own = task.info->role;
     if (own.empty() && !framework) continue;
     if (covers(role, own.empty() ? framework->roles.front() : own)) {
@@ -56,7 +56,7 @@ void QuotaChecker::check(const QuotaConfig& quota, const Offers& offers, Time no
   const Quantities holds = held(quota.role);
   for (const Quantities::Amount& limit : quota.limits) {
     if (offered.get(limit.name) == Quantity{} || holds.get(limit.name) <= limit.quantity) continue;
-    violated(now, books_.leader(),
+    violated(now, ledger_.leader(),
              "quota: role " + quota.role.str() + " was offered " + to_string(offered) +
                  " and now holds " + to_string(holds) + ", but its limit is " +
                  to_string(Quantities{limit}));
@@ -66,14 +66,14 @@ void QuotaChecker::check(const QuotaConfig& quota, const Offers& offers, Time no
 EventFilter QuotaChecker::watched() const { return EventFilter::sent<Offers>(); }
 
 void QuotaChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
-  if (what.target != books_.leader()) return;
+  if (what.target != ledger_.leader()) return;
   for (const Want& want : wants) {
     if (want.verb != Want::Verb::Send || !want.body.is<Offers>()) continue;
     const auto& offers = want.body.as<Offers>();
-    if (books_.quotas().empty()) {
+    if (ledger_.quotas().empty()) {
       for (const QuotaConfig& quota : quotas_) check(quota, offers, now);
     }
-    for (const auto& [role, quota] : books_.quotas()) check(quota, offers, now);
+    for (const auto& [role, quota] : ledger_.quotas()) check(quota, offers, now);
   }
 }
 

@@ -23,7 +23,7 @@ class QuotaChecker final : public Checker {
   // `quotas` apply as long as the registry has none. `books` must see each event before this
   // checker does.
   QuotaChecker(const LeaderBooks& books, std::vector<QuotaConfig> quotas)
-      : books_(books), quotas_(std::move(quotas)) {}
+      : ledger_(books), quotas_(std::move(quotas)) {}
 
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
@@ -32,7 +32,7 @@ class QuotaChecker final : public Checker {
   void check(const QuotaConfig& quota, const Offers& offers, Time now) const;
   [[nodiscard]] Quantities held(const Text& role) const;
 
-  const LeaderBooks& books_;
+  const LeaderBooks& ledger_;
   std::vector<QuotaConfig> quotas_;
 };
 

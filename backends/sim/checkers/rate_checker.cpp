@@ -27,7 +27,7 @@ std::optional<RateChecker::Limit> RateChecker::limit(const Text& principal) cons
 }
 
 void RateChecker::served(FrameworkId framework, Time local, Time now) {
-  const Ref<FrameworkInfo> info = books_.info(framework);
+  const Ref<FrameworkInfo> info = ledger_.info(framework);
   if (!info) return;
   const std::optional<Limit> limit = this->limit(info->principal);
   if (!limit) return;
@@ -36,7 +36,7 @@ void RateChecker::served(FrameworkId framework, Time local, Time now) {
   const Duration since = local - latest->second;
   latest->second = local;
   if (since >= limit->interval) return;
-  violated(now, books_.leader(),
+  violated(now, ledger_.leader(),
            "rate: the master served two calls of '" + info->principal.str() + "' within " +
                print_seconds(since.ns) + ", but its limit is one every " +
                print_seconds(limit->interval.ns));
@@ -48,10 +48,10 @@ EventFilter RateChecker::watched() const {
 }
 
 void RateChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
-  if (what.target != books_.leader()) return;
+  if (what.target != ledger_.leader()) return;
   const Body& body = what.event.body;
   if (body.is<Elected>() || body.is<Stored>()) {
-    const RateLimits& limits = books_.rate_limits() ? *books_.rate_limits() : first_;
+    const RateLimits& limits = ledger_.rate_limits() ? *ledger_.rate_limits() : initial_limits_;
     if (body.is<Elected>() || limits != limits_) latest_.clear();
     limits_ = limits;
   }

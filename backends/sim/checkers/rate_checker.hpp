@@ -27,7 +27,7 @@ class RateChecker final : public Checker {
   // `limits` apply as long as the registry has none. `books` must see each event before this
   // checker does.
   RateChecker(const LeaderBooks& books, RateLimits limits)
-      : books_(books), limits_(std::move(limits)), first_(limits_) {}
+      : ledger_(books), limits_(std::move(limits)), initial_limits_(limits_) {}
 
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
@@ -41,9 +41,9 @@ class RateChecker final : public Checker {
   [[nodiscard]] std::optional<Limit> limit(const Text& principal) const;
   void served(FrameworkId framework, Time local, Time now);
 
-  const LeaderBooks& books_;
+  const LeaderBooks& ledger_;
   RateLimits limits_;  // The limits in force.
-  RateLimits first_;
+  RateLimits initial_limits_;
   // The time of the last served call on the master's clock, keyed by Limit::principal.
   std::map<Text, Time> latest_;
 };

@@ -16,8 +16,8 @@ bool was_decided(const Text& reason) {
 
 }  // namespace
 
-void RecognitionChecker::registers(const Handled& what, std::span<const Want> wants,
-                                   Time now) const {
+void RecognitionChecker::check_registration(const Handled& what, std::span<const Want> wants,
+                                            Time now) const {
   const auto& message = what.event.as<RegisterAgent>();
   const bool foreign = message.cluster.valid() && message.cluster != cluster_;
   for (const Want& want : wants) {
@@ -36,10 +36,10 @@ void RecognitionChecker::registers(const Handled& what, std::span<const Want> wa
   }
 }
 
-void RecognitionChecker::ends_tasks(const Want& want, NodeId master, Time now) const {
+void RecognitionChecker::check_task_ends(const Want& want, NodeId master, Time now) const {
   if (want.body.is<ShutdownFramework>()) {
     const FrameworkId framework = want.body.as<ShutdownFramework>().framework;
-    if (books_.removed().contains(framework)) return;
+    if (ledger_.removed().contains(framework)) return;
     violated(now, master,
              "recognition: the master ended the tasks of framework " + to_string(framework) +
                  " on an agent, but the framework was not removed");
@@ -65,10 +65,10 @@ EventFilter RecognitionChecker::watched() const {
 void RecognitionChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
   const Body& body = what.event.body;
   if (body.is<Elected>()) cluster_ = body.as<Elected>().cluster;
-  if (body.is<RegisterAgent>()) registers(what, wants, now);
-  if (what.target != books_.leader()) return;
+  if (body.is<RegisterAgent>()) check_registration(what, wants, now);
+  if (what.target != ledger_.leader()) return;
   for (const Want& want : wants) {
-    if (want.verb == Want::Verb::Send) ends_tasks(want, what.target, now);
+    if (want.verb == Want::Verb::Send) check_task_ends(want, what.target, now);
   }
 }
 

@@ -22,7 +22,7 @@ namespace meseta {
 class RecognitionChecker final : public Checker {
  public:
   // `books` must see each event before this checker does.
-  explicit RecognitionChecker(const LeaderBooks& books) : books_(books) {}
+  explicit RecognitionChecker(const LeaderBooks& books) : ledger_(books) {}
 
   void launched(const Run& run, Time now) override;
   void gone(const Run& run, Time) override {
@@ -33,10 +33,10 @@ class RecognitionChecker final : public Checker {
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:
-  void registers(const Handled& what, std::span<const Want> wants, Time now) const;
-  void ends_tasks(const Want& want, NodeId master, Time now) const;
+  void check_registration(const Handled& what, std::span<const Want> wants, Time now) const;
+  void check_task_ends(const Want& want, NodeId master, Time now) const;
 
-  const LeaderBooks& books_;
+  const LeaderBooks& ledger_;
   ClusterId cluster_;
   std::set<std::pair<TaskId, Place>> running_;
 };

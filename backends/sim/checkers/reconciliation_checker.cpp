@@ -12,13 +12,13 @@ namespace {
 using Standing = LeaderBooks::Standing;
 
 // Returns true for the task states that are reported only to partition-aware frameworks.
-bool is_of_partitions(TaskState state) {
+bool is_partition_state(TaskState state) {
   return state == TaskState::Dropped || state == TaskState::Unreachable ||
          state == TaskState::Gone || state == TaskState::GoneByOperator ||
          state == TaskState::Unknown;
 }
 
-std::string answer(const std::optional<TaskState>& state) {
+std::string answer_text(const std::optional<TaskState>& state) {
   return state ? std::string(to_string(*state)) : "no answer";
 }
 
@@ -26,9 +26,9 @@ std::string answer(const std::optional<TaskState>& state) {
 
 std::optional<TaskState> ReconciliationChecker::state(FrameworkId framework,
                                                       const Reconcile::Claim& claim) const {
-  const auto task = books_.tasks().find({framework, claim.task});
-  if (task != books_.tasks().end()) return task->second.told;
-  const auto& agents = books_.agents();
+  const auto task = ledger_.tasks().find({framework, claim.task});
+  if (task != ledger_.tasks().end()) return task->second.told;
+  const auto& agents = ledger_.agents();
   const auto agent = agents.find(claim.agent);
   if (agent == agents.end()) {
     const bool awaited = std::any_of(agents.begin(), agents.end(), [](const auto& known) {
@@ -56,13 +56,13 @@ std::optional<TaskState> ReconciliationChecker::state(FrameworkId framework,
 std::optional<TaskState> ReconciliationChecker::expected(FrameworkId framework,
                                                          const Reconcile::Claim& claim) const {
   const std::optional<TaskState> is = state(framework, claim);
-  if (!is || !is_of_partitions(*is) || books_.info(framework)->partition_aware) return is;
+  if (!is || !is_partition_state(*is) || ledger_.info(framework)->partition_aware) return is;
   return TaskState::Lost;
 }
 
 void ReconciliationChecker::report(FrameworkId framework, const Text& task, const std::string& what,
                                    Time now) const {
-  violated(now, books_.leader(),
+  violated(now, ledger_.leader(),
            "reconciliation: the master was asked about task " + task.str() + " of framework " +
                to_string(framework) + " and gave " + what);
 }
@@ -73,14 +73,16 @@ void ReconciliationChecker::check(FrameworkId framework,
   auto next = answers.begin();
   for (const Reconcile::Claim& claim : claims) {
     const std::optional<TaskState> wanted = expected(framework, claim);
-    std::optional<TaskState> said;
-    if (next != answers.end() && (*next)->task == claim.task) said = (*next++)->state;
-    if (said != wanted) {
-      report(framework, claim.task, answer(said) + ", expected " + answer(wanted), now);
+    std::optional<TaskState> reported;
+    if (next != answers.end() && (*next)->task == claim.task) reported = (*next++)->state;
+    if (reported != wanted) {
+      report(framework, claim.task, answer_text(reported) + ", expected " + answer_text(wanted),
+             now);
     }
   }
   if (next != answers.end()) {
-    report(framework, (*next)->task, answer((*next)->state) + ", expected no other answer", now);
+    report(framework, (*next)->task, answer_text((*next)->state) + ", expected no other answer",
+           now);
   }
 }
 
@@ -92,11 +94,11 @@ void ReconciliationChecker::check_each(std::span<const Want> wants, Time now) co
     const StatusUpdate& status = want.body.as<UpdateForward>().status;
     const bool answers =
         status.reason == StatusReason::Reconciliation && status.source == StatusSource::Master;
-    if (!answers || !books_.info(status.framework)) continue;
+    if (!answers || !ledger_.info(status.framework)) continue;
     const std::optional<TaskState> wanted = expected(status.framework, {status.task, status.agent});
     if (status.state == wanted) continue;
-    report(status.framework, status.task, answer(status.state) + ", expected " + answer(wanted),
-           now);
+    report(status.framework, status.task,
+           answer_text(status.state) + ", expected " + answer_text(wanted), now);
   }
 }
 
@@ -106,9 +108,9 @@ EventFilter ReconciliationChecker::watched() const {
 
 void ReconciliationChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
   const Body& body = what.event.body;
-  if (what.target != books_.leader() || !(body.is<Reconcile>() || body.is<Alarm>())) return;
-  const FrameworkId framework = books_.framework(what.event.session);
-  if (body.is<Alarm>() || books_.limited(framework)) return check_each(wants, now);
+  if (what.target != ledger_.leader() || !(body.is<Reconcile>() || body.is<Alarm>())) return;
+  const FrameworkId framework = ledger_.framework(what.event.session);
+  if (body.is<Alarm>() || ledger_.limited(framework)) return check_each(wants, now);
   if (!framework.valid()) return;
   Answers answers;
   for (const Want& want : wants) {
@@ -127,7 +129,7 @@ void ReconciliationChecker::handled(const Handled& what, std::span<const Want> w
   if (claims.empty()) {
     // An empty list asks about all tasks of the framework that the master knows. The answers may
     // come in any order.
-    for (const auto& [task, known] : books_.tasks()) {
+    for (const auto& [task, known] : ledger_.tasks()) {
       if (task.framework == framework) claims.push_back({task.name, known.agent});
     }
     std::sort(answers.begin(), answers.end(),

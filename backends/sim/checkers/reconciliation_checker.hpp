@@ -26,7 +26,7 @@ namespace meseta {
 class ReconciliationChecker final : public Checker {
  public:
   // `books` must see each event before this checker does.
-  explicit ReconciliationChecker(const LeaderBooks& books) : books_(books) {}
+  explicit ReconciliationChecker(const LeaderBooks& books) : ledger_(books) {}
 
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
@@ -46,7 +46,7 @@ class ReconciliationChecker final : public Checker {
 
   void check_each(std::span<const Want> wants, Time now) const;
 
-  const LeaderBooks& books_;
+  const LeaderBooks& ledger_;
 };
 
 }  // namespace meseta

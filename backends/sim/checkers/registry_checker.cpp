@@ -29,14 +29,15 @@ auto registry_facts(const std::vector<Record>& records) {
 
 }  // namespace
 
-void RegistryChecker::miss(const Written& written, bool is_restored, NodeId master, Time now) {
+void RegistryChecker::on_missing(const Written& written, bool is_restored, NodeId master,
+                                 Time now) {
   if (written.durable && !is_restored) {
     violated(now, master, "registry: a record that was durable is missing for the new leader");
   }
   lost_.insert(written.write);
 }
 
-void RegistryChecker::elected(const Elected& elected, NodeId master, Time now) {
+void RegistryChecker::on_elected(const Elected& elected, NodeId master, Time now) {
   for (const auto& [other, epoch] : masters_) {
     if (epoch != elected.epoch) continue;
     violated(now, master,
@@ -58,7 +59,8 @@ void RegistryChecker::elected(const Elected& elected, NodeId master, Time now) {
   auto next = log_.begin();
   for (const Record& record : records) {
     const Digest digest = digest_of(record);
-    for (; next != log_.end() && next->digest != digest; ++next) miss(*next, false, master, now);
+    for (; next != log_.end() && next->digest != digest; ++next)
+      on_missing(*next, false, master, now);
     if (next == log_.end()) {
       return violated(now, master,
                       "registry: the new leader got a record that no master wrote at this place");
@@ -67,11 +69,11 @@ void RegistryChecker::elected(const Elected& elected, NodeId master, Time now) {
     log.push_back(*next++);
   }
   const bool is_restored = std::exchange(restored_, {}) == records.size();
-  for (; next != log_.end(); ++next) miss(*next, is_restored, master, now);
+  for (; next != log_.end(); ++next) on_missing(*next, is_restored, master, now);
   log_ = std::move(log);
 }
 
-void RegistryChecker::stored(std::uint64_t ticket, NodeId master, Time now) {
+void RegistryChecker::on_stored(std::uint64_t ticket, NodeId master, Time now) {
   for (auto written = log_.rbegin(); written != log_.rend(); ++written) {
     if (written->write.first != master || written->write.second > ticket) continue;
     if (written->durable) break;
@@ -84,8 +86,8 @@ void RegistryChecker::stored(std::uint64_t ticket, NodeId master, Time now) {
 }
 
 template <class Id>
-void RegistryChecker::admitted(Id id, const Text& owner, std::map<Id, Text>& known, NodeId master,
-                               Time now) {
+void RegistryChecker::check_admitted(Id id, const Text& owner, std::map<Id, Text>& known,
+                                     NodeId master, Time now) {
   const auto [place, fresh] = known.try_emplace(id, owner);
   if (fresh && id.epoch != masters_.at(master).value) {
     violated(now, master,
@@ -101,7 +103,7 @@ void RegistryChecker::admitted(Id id, const Text& owner, std::map<Id, Text>& kno
            "registry: " + to_string(id) + " was assigned twice, now to " + owner.str());
 }
 
-void RegistryChecker::written(const Record& record, Write write, Time now) {
+void RegistryChecker::on_written(const Record& record, Write write, Time now) {
   // The store refuses the writes of a former leader that does not know yet that another master was
   // elected.
   if (masters_.at(write.first) < newest_) {
@@ -110,11 +112,12 @@ void RegistryChecker::written(const Record& record, Write write, Time now) {
   }
   log_.push_back({digest_of(record), write});
   if (const auto* agent = std::get_if<AgentAdmitted>(&record)) {
-    admitted(agent->agent, agent->info ? agent->info->hostname : Text(), agents_, write.first, now);
+    check_admitted(agent->agent, agent->info ? agent->info->hostname : Text(), agents_, write.first,
+                   now);
   }
   if (const auto* framework = std::get_if<FrameworkAdmitted>(&record)) {
     const Ref<FrameworkInfo>& info = framework->info;
-    admitted(framework->framework, info ? info->name : Text(), frameworks_, write.first, now);
+    check_admitted(framework->framework, info ? info->name : Text(), frameworks_, write.first, now);
   }
 }
 
@@ -124,11 +127,11 @@ EventFilter RegistryChecker::watched() const {
 
 void RegistryChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
   const Body& body = what.event.body;
-  if (body.is<Elected>()) elected(body.as<Elected>(), what.target, now);
+  if (body.is<Elected>()) on_elected(body.as<Elected>(), what.target, now);
   if (!masters_.contains(what.target)) return;
-  if (body.is<Stored>()) stored(body.as<Stored>().ticket, what.target, now);
+  if (body.is<Stored>()) on_stored(body.as<Stored>().ticket, what.target, now);
   for (const Want& want : wants) {
-    if (want.verb == Want::Verb::Persist) written(*want.record, {what.target, want.owner}, now);
+    if (want.verb == Want::Verb::Persist) on_written(*want.record, {what.target, want.owner}, now);
   }
 }
 

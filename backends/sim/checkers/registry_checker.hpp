@@ -46,16 +46,16 @@ class RegistryChecker final : public Checker {
     bool durable = false;
   };
 
-  void elected(const Elected& elected, NodeId master, Time now);
+  void on_elected(const Elected& elected, NodeId master, Time now);
   // Handles a written record that the next leader did not receive. This is a violation if the
   // record was durable and no backup was restored.
-  void miss(const Written& written, bool is_restored, NodeId master, Time now);
-  void stored(std::uint64_t ticket, NodeId master, Time now);
-  void written(const Record& record, Write write, Time now);
+  void on_missing(const Written& written, bool is_restored, NodeId master, Time now);
+  void on_stored(std::uint64_t ticket, NodeId master, Time now);
+  void on_written(const Record& record, Write write, Time now);
   // Checks the id of an agent or framework that a master has admitted. `owner` is the agent's
   // hostname or the framework's name.
   template <class Id>
-  void admitted(Id id, const Text& owner, std::map<Id, Text>& known, NodeId master, Time now);
+  void check_admitted(Id id, const Text& owner, std::map<Id, Text>& known, NodeId master, Time now);
 
   // All masters that have been elected, each with its latest epoch.
   std::map<NodeId, Epoch> masters_;

@@ -25,7 +25,7 @@ class RoomChecker final : public PreemptionRule {
  private:
   // The capacity that the preemptions of one event free on an agent, enough for at least one copy
   // of a shape.
-  struct Room {
+  struct Hold {
     ShapeKey key;
     Ref<DemandShape> shape;
     AgentId agent;
@@ -38,22 +38,22 @@ class RoomChecker final : public PreemptionRule {
     Time next_reminder;
     std::uint32_t reminders = 0;
     bool inherited = false;  // True if an earlier leader made the room.
-    bool asked = true;       // True if the current leader has received the demand for the shape.
+    bool has_demand = true;  // True if the current leader has received the demand for the shape.
   };
 
-  void judge(const Handled& what, Time now) override;
-  void make_rooms(Time clock, Time now);
-  void await_leaving(Room& room) const;
+  void check_event(const Handled& what, Time now) override;
+  void add_holds(Time clock, Time now);
+  void await_leaving(Hold& hold) const;
   void inherit(const RegisterAgent& message, Time clock);
   void settle(const PreemptionBooks::Copies& offered);
-  [[nodiscard]] std::uint32_t rooms_for(const ShapeKey& key) const;
+  [[nodiscard]] std::uint32_t holds_for(const ShapeKey& key) const;
   [[nodiscard]] Quantities unclaimed(AgentId agent) const;
-  [[nodiscard]] bool excused(Room& room, Time clock) const;
-  [[nodiscard]] bool overdue(Room& room, Time clock) const;
+  [[nodiscard]] bool excused(Hold& hold, Time clock) const;
+  [[nodiscard]] bool overdue(Hold& hold, Time clock) const;
 
-  std::vector<Room> rooms_;
+  std::vector<Hold> holds_;
   // The rooms of earlier leaders whose agents have not reregistered yet.
-  std::vector<Room> earlier_;
+  std::vector<Hold> earlier_holds_;
 };
 
 }  // namespace meseta

@@ -10,7 +10,7 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kRouteLook = seconds(2);
+constexpr Duration kRouteCheckInterval = seconds(2);
 constexpr Duration kDeadPathUseMax = seconds(10);
 // The time allowed, without faults, for a status update, one step of the services policy and one
 // round of table updates.
@@ -38,7 +38,7 @@ RouteChecker::RouteChecker(const World& world, SimRouters& routers)
     : world_(world),
       routers_(routers),
       settles_within_(settling_time(world.scenario().policy)),
-      troubled_(world.start() - settles_within_),
+      last_fault_at_(world.start() - settles_within_),
       outages_(routers.routers().size()) {
   routers.after_each_round([this](Time now) {
     check_tables(now);
@@ -131,9 +131,9 @@ void RouteChecker::check_kill(const Text& task, Time now) {
 void RouteChecker::check_tables(Time now) {
   const FaultPlan& faults = world_.faults();
   if (std::exchange(faults_begun_, faults.begun()) < faults.begun() || faults.active() > 0)
-    troubled_ = now;
-  if (now < next_look_ || !node_.valid()) return;
-  next_look_ = now + kRouteLook;
+    last_fault_at_ = now;
+  if (now < next_check_ || !node_.valid()) return;
+  next_check_ = now + kRouteCheckInterval;
   std::set<std::string> serving;
   for (const services::Service& service : world_.cast().services()->services) {
     for (const services::Instance& one : service.instances) {
@@ -143,7 +143,7 @@ void RouteChecker::check_tables(Time now) {
       if (one.listed()) serving.insert(service.name);
     }
   }
-  if (now - troubled_ < settles_within_) return;
+  if (now - last_fault_at_ < settles_within_) return;
   const std::vector<SimRouters::Router>& routers = routers_.routers();
   for (std::uint32_t agent = 0; agent < routers.size(); ++agent) {
     if (routers[agent].connected_since > now - kRouteDelay) continue;
@@ -164,8 +164,8 @@ void RouteChecker::check_tables(Time now) {
 // Checks that no agent keeps routing connections to an unreachable computer (rule 4). The check
 // runs in the same rounds in which the routers probe, so it sees the same outages as they do.
 void RouteChecker::check_paths(Time now) {
-  if (now < next_path_look_) return;
-  next_path_look_ = now + services::PeerLiveness::kProbeInterval;
+  if (now < next_path_check_) return;
+  next_path_check_ = now + services::PeerLiveness::kProbeInterval;
   for (std::uint32_t agent = 0; agent < outages_.size(); ++agent) {
     const SimRouters::Router& router = routers_.routers()[agent];
     auto& outages = outages_[agent];

@@ -48,11 +48,11 @@ class RouteChecker final : public Checker {
   const World& world_;
   const SimRouters& routers_;
   Duration settles_within_;
-  Time troubled_;  // The last time at which a fault was seen to be active.
+  Time last_fault_at_;  // The last time at which a fault was seen to be active.
   std::uint32_t faults_begun_ = 0;
-  Time next_look_;
+  Time next_check_;
   NodeId node_;  // The most recent scheduler process of the framework that runs the services.
-  Time next_path_look_;
+  Time next_path_check_;
   // For each router, the agents that it cannot reach. Each map is keyed by AgentId::word(), and
   // holds the time at which the outage began.
   std::vector<std::map<std::uint64_t, Time>> outages_;

@@ -73,16 +73,16 @@ void ServiceChecker::handled(const Handled& what, std::span<const Want> wants, T
     }
   }
   if (event.body.is<UpdateForward>() && event.session == session_) {
-    heard(event.as<UpdateForward>().status);
+    on_update(event.as<UpdateForward>().status);
   }
   for (const Want& want : wants) {
     if (want.verb != Want::Verb::Send) continue;
     if ((want.body.is<Kill>() || want.body.is<Accept>()) && cast_.services()->held)
       check_held(want, now);
-    if (want.body.is<Kill>()) kills(want.body.as<Kill>().task, now);
+    if (want.body.is<Kill>()) on_kill(want.body.as<Kill>().task, now);
     if (!want.body.is<Accept>()) continue;
     for_each_task(want.body.as<Accept>().operations,
-                  [&](const Ref<TaskInfo>& task) { launches(*task, now); });
+                  [&](const Ref<TaskInfo>& task) { on_launch(*task, now); });
   }
 }
 
@@ -118,10 +118,11 @@ void ServiceChecker::check_held(const Want& call, Time now) const {
 void ServiceChecker::launched(const Run& run, Time now) {
   const std::string name = services::service_of(run.task.name);
   const auto found = tasks_[name].find(run.task.name);
-  if (found == tasks_[name].end() || !found->second.folder || found->second.doubled || !run.starts)
+  if (found == tasks_[name].end() || !found->second.folder || found->second.uncertain ||
+      !run.starts)
     return;
   Text& writer = writers_[{name, *found->second.folder}];
-  if (!writer.empty() && writer != run.task.name && !tasks_[name][writer].doubled &&
+  if (!writer.empty() && writer != run.task.name && !tasks_[name][writer].uncertain &&
       !SimulatedTeam::of(cast_)->has_lost(writer.str())) {
     violated(now, run.agent,
              "services: " + run.task.name.str() + " starts before " + writer.str() + " has ended");
@@ -139,11 +140,11 @@ void ServiceChecker::restored(std::size_t, Time) {
   const SimulatedTeam* const team = SimulatedTeam::of(cast_);
   if (team == nullptr || !team->has_namespace()) return;
   for (auto& [service, tasks] : tasks_) {
-    for (auto& [name, task] : tasks) task = {.doubled = true};
+    for (auto& [name, task] : tasks) task = {.uncertain = true};
   }
 }
 
-void ServiceChecker::heard(const StatusUpdate& status) {
+void ServiceChecker::on_update(const StatusUpdate& status) {
   if (precedes_cause(status)) return;
   auto& tasks = tasks_[services::service_of(status.task)];
   const auto found = tasks.find(services::instance_of(status.task));
@@ -164,20 +165,20 @@ void ServiceChecker::heard(const StatusUpdate& status) {
   if (status.details && status.details->healthy) task.healthy = *status.details->healthy;
 }
 
-void ServiceChecker::launches(const TaskInfo& info, Time now) {
+void ServiceChecker::on_launch(const TaskInfo& info, Time now) {
   const std::string name = services::service_of(info.name);
   if (name.empty()) return;  // A task that belongs to no service was launched by a fault.
   auto& tasks = tasks_[name];
   if (const Text instance = services::instance_of(info.name); instance != info.name) {
     // A task without a role means that a fault has reused the name of a sidecar. When that task
     // ends, the framework will end the whole instance.
-    if (info.role.empty() && tasks.contains(instance)) tasks[instance].doubled = true;
+    if (info.role.empty() && tasks.contains(instance)) tasks[instance].uncertain = true;
     return;
   }
   const bool checked = info.supervision && info.supervision->health.kind != CheckKind::None;
   const auto [task, is_new] =
       tasks.try_emplace(info.name, Task{.agent = info.agent, .checked = checked});
-  task->second.doubled = !is_new;
+  task->second.uncertain = !is_new;
   if (!is_new) return;
   const services::Service* const service = cast_.services()->find(name);
   if (service == nullptr || service->terms.instances == 0) {
@@ -196,7 +197,7 @@ void ServiceChecker::launches(const TaskInfo& info, Time now) {
   if (service->has_bindings()) return;  // launched() checks the services that have bindings.
   if (terms.everywhere) most = 1;
   const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [&](const auto& one) {
-    return one.second.present && !one.second.doubled &&
+    return one.second.present && !one.second.uncertain &&
            (!terms.everywhere || one.second.agent == info.agent);
   });
   if (count <= most) return;
@@ -205,12 +206,13 @@ void ServiceChecker::launches(const TaskInfo& info, Time now) {
                " instances; at most " + std::to_string(most) + " are allowed");
 }
 
-void ServiceChecker::kills(const Text& name, Time now) {
+void ServiceChecker::on_kill(const Text& name, Time now) {
   auto& tasks = tasks_[services::service_of(name)];
   const auto found = tasks.find(name);
   if (found == tasks.end()) return;
   Task& task = found->second;
-  if (std::exchange(task.killed, true) || !task.healthy || task.written_off || task.doubled) return;
+  if (std::exchange(task.killed, true) || !task.healthy || task.written_off || task.uncertain)
+    return;
   const services::Service* const service = cast_.services()->find(services::service_of(name));
   if (service == nullptr || service->terms.job || is_surplus(*service, name)) return;
   // All instances stop while the volume that the service shares is being copied.
@@ -218,7 +220,8 @@ void ServiceChecker::kills(const Text& name, Time now) {
   const std::int64_t least = fewest_healthy(*service, name);
   const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [](const auto& one) {
     const Task& other = one.second;
-    return !other.killed && (other.doubled || (other.present && other.healthy && other.confirmed));
+    return !other.killed &&
+           (other.uncertain || (other.present && other.healthy && other.confirmed));
   });
   if (count >= least) return;
   violated(now, node_,

@@ -61,16 +61,16 @@ class ServiceChecker final : public Checker {
     bool written_off = false;
     // True if the checker cannot be sure of the task's state, because a fault has reused its name
     // or has restored the framework's state.
-    bool doubled = false;
+    bool uncertain = false;
     // The index of the folder binding that the task uses, if it has one.
     std::optional<std::uint32_t> folder = {};
   };
 
   void write_off_silent();
   void check_held(const Want& call, Time now) const;
-  void heard(const StatusUpdate& status);
-  void launches(const TaskInfo& info, Time now);
-  void kills(const Text& name, Time now);
+  void on_update(const StatusUpdate& status);
+  void on_launch(const TaskInfo& info, Time now);
+  void on_kill(const Text& name, Time now);
 
   const ScenarioComponents& cast_;
   NodeId node_;  // The most recent scheduler process of the framework that runs the services.

@@ -13,7 +13,7 @@ constexpr Duration kStartAllowance = minutes(1);
 
 }  // namespace
 
-void ShortfallMeter::Course::close(Time now) {
+void ShortfallMeter::Tally::close(Time now) {
   if (short_since == kTimeMax) return;
   const Duration lasted = std::max(now - std::exchange(short_since, kTimeMax), Duration{});
   total = total + lasted;
@@ -25,7 +25,7 @@ void ShortfallMeter::count(const Run& run, int change, Time now) {
   if (!run.starts || name.empty() || services::instance_of(run.task.name) != run.task.name) return;
   const services::Service* const service = cast_.services()->find(name);
   if (service != nullptr && service->terms.job) return;
-  Course& course = courses_[name];
+  Tally& course = tallies_[name];
   course.running += change;
   if (service == nullptr || course.running >= service->terms.instances) {
     course.close(now);
@@ -48,7 +48,7 @@ void ShortfallMeter::handled(const Handled& what, std::span<const Want>, Time no
   if (what.target != node_) return;
   for (const services::Service& service : cast_.services()->services) {
     if (service.terms.job) continue;
-    Course& course = courses_[service.name];
+    Tally& course = tallies_[service.name];
     if (course.running < service.terms.instances) {
       course.short_since = std::min(course.short_since, std::max(now, start_ + kStartAllowance));
     } else {
@@ -59,7 +59,7 @@ void ShortfallMeter::handled(const Handled& what, std::span<const Want>, Time no
 
 std::vector<Shortfall> ShortfallMeter::shortfalls(Time now) const {
   std::vector<Shortfall> all;
-  for (auto [name, course] : courses_) {
+  for (auto [name, course] : tallies_) {
     const services::Service* const service = cast_.services()->find(name);
     // An open period counts only if the service is still short. The wanted number may have dropped
     // to the running number without any task starting or ending.

@@ -29,7 +29,7 @@ class ShortfallMeter final : public Checker {
   [[nodiscard]] std::vector<Shortfall> shortfalls(Time now) const;
 
  private:
-  struct Course {
+  struct Tally {
     std::int64_t running = 0;
     Time short_since = kTimeMax;
     Duration total;
@@ -43,7 +43,7 @@ class ShortfallMeter final : public Checker {
   const ScenarioComponents& cast_;
   NodeId node_;  // The most recent scheduler process of the framework that runs the services.
   Time start_ = kTimeMax;
-  std::map<std::string, Course> courses_;
+  std::map<std::string, Tally> tallies_;
 };
 
 }  // namespace meseta

@@ -41,16 +41,16 @@ class UpdateChecker final : public Checker {
   void restored(std::size_t, Time) override { ++backups_; }
 
  private:
-  struct Said {
+  struct SentUpdate {
     Uuid uuid;
     TaskState state = TaskState::Staging;
-    bool heard = false;
+    bool received = false;
     bool acknowledged = false;
   };
   // The updates that one agent has sent about a task, in the order in which each was first sent.
   struct Stream {
     AgentId agent;
-    std::vector<Said> updates;
+    std::vector<SentUpdate> updates;
     std::size_t latest = 0;  // The index in `updates` of the update that `process` sent last.
     NodeId process;          // The agent process that last sent an update of this stream.
     bool checkpointed = false;
@@ -64,26 +64,26 @@ class UpdateChecker final : public Checker {
     std::optional<std::uint32_t> presumed;
     // True if the framework has launched the task or received an update about it.
     bool known = false;
-    bool doubled = false;  // True if the framework has launched two tasks with this name.
+    bool name_reused = false;  // True if the framework has launched two tasks with this name.
   };
   // The agent id or framework id of a node. It is filled in as soon as a message reveals it.
   struct Process {
     AgentId agent;
     FrameworkId framework;
-    SessionId greeted;  // The session of the framework's last Subscribe.
+    SessionId session;  // The session of the framework's last Subscribe.
   };
 
-  void said(const StatusUpdate& status, NodeId process, Time now);
-  void heard(const StatusUpdate& status, NodeId process, Time now);
-  void forgets(const AckForward& ack, NodeId process, Time now);
-  void launches(FrameworkId framework, const Accept& call);
+  void on_sent(const StatusUpdate& status, NodeId process, Time now);
+  void on_received(const StatusUpdate& status, NodeId process, Time now);
+  void on_ack_forward(const AckForward& ack, NodeId process, Time now);
+  void on_accept(FrameworkId framework, const Accept& call);
   // The first function returns the task's stream from this agent, and the second returns the
   // stream's update with this uuid. Each returns null if there is none.
   [[nodiscard]] static Stream* find(Task& task, AgentId agent);
-  [[nodiscard]] static Said* find(Stream* stream, const Uuid& uuid);
+  [[nodiscard]] static SentUpdate* find(Stream* stream, const Uuid& uuid);
   // Returns true if the agent's latest update has this state and was already acknowledged. The
   // agent repeats such an update when it has lost the acknowledgement.
-  [[nodiscard]] static bool says_again(const Stream* stream, TaskState state);
+  [[nodiscard]] static bool is_repeat(const Stream* stream, TaskState state);
   // Returns the task's stream from this agent, and creates the stream if there is none.
   [[nodiscard]] static Stream& stream_of(Task& task, AgentId agent);
 

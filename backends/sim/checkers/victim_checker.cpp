@@ -9,25 +9,26 @@ namespace meseta {
 void VictimChecker::check_priority(const Victim& victim, Time now) const {
   const auto& [task, key] = victim;
   const std::string ended = "task " + task.name.str() + " was ended for " + key.str();
-  const auto wanted = books().shapes().find(key);
-  if (wanted == books().shapes().end())
-    return broken(now, "in vain: " + ended + ", which nobody has asked for");
-  if (wanted->second.redefined && !books().certain(key.framework)) return;
-  if (!books().within_limits(key, false))
-    broken(now, "in vain: " + ended + ", which is beyond a limit");
-  const Priority own =
-      books().priority(task.framework, books().role_of(task), books().live(task)->info->priority);
-  const Priority other = books().priority(key.framework, key.role, wanted->second.shape->priority);
+  const auto wanted = ledger().shapes().find(key);
+  if (wanted == ledger().shapes().end())
+    return report_violation(now, "in vain: " + ended + ", which nobody has asked for");
+  if (wanted->second.redefined && !ledger().is_unthrottled(key.framework)) return;
+  if (!ledger().within_limits(key, false))
+    report_violation(now, "in vain: " + ended + ", which is beyond a limit");
+  const Priority own = ledger().priority(task.framework, ledger().role_of(task),
+                                         ledger().live_task(task)->info->priority);
+  const Priority other = ledger().priority(key.framework, key.role, wanted->second.shape->priority);
   if (own < other) return;
   // If resources that the master holds for preemptions fill the guarantee of the nearest lender, an
   // ancestor role can still take back its own loans. So all lenders above the nearest are tried.
-  if (const QuotaConfig* const nearest = books().lender(key, false)) {
-    for (const QuotaConfig* const lender : books().over(nearest->role)) {
-      if (lender->lend && books().borrows(task, *lender)) return;
+  if (const QuotaConfig* const nearest = ledger().lender(key, false)) {
+    for (const QuotaConfig* const lender : ledger().quotas_over(nearest->role)) {
+      if (lender->lend && ledger().borrows(task, *lender)) return;
     }
   }
-  broken(now, "priority: " + ended + ", but has the priority " + std::to_string(own) + " against " +
-                  std::to_string(other) + ", and uses no loan that the demand could take back");
+  report_violation(now, "priority: " + ended + ", but has the priority " + std::to_string(own) +
+                            " against " + std::to_string(other) +
+                            ", and uses no loan that the demand could take back");
 }
 
 void VictimChecker::check_guarantee(const QuotaConfig& quota, Time now) const {
@@ -37,16 +38,16 @@ void VictimChecker::check_guarantee(const QuotaConfig& quota, Time now) const {
   Quantities kept;
   bool loans = true;
   std::string name;
-  for (const auto& [task, key] : books().news().victims) {
-    if (!counts_for(books().role_of(task), quota.role)) continue;
-    const bool own = counts_for(key.role, quota.role);
-    (own ? kept : taken) += books().live(task)->info->resources->ordinary();
+  for (const auto& [task, key] : ledger().changes().victims) {
+    if (!is_within_role(ledger().role_of(task), quota.role)) continue;
+    const bool own = is_within_role(key.role, quota.role);
+    (own ? kept : taken) += ledger().live_task(task)->info->resources->ordinary();
     if (own) continue;
     name = task.name.str();
-    loans = loans && books().shapes().contains(key) && books().lender(key, false) != nullptr;
+    loans = loans && ledger().shapes().contains(key) && ledger().lender(key, false) != nullptr;
   }
   if (taken.min(guarantee).empty()) return;
-  const Quantities after = books().use(quota.role).staying + kept;
+  const Quantities after = ledger().use(quota.role).staying + kept;
   const Quantities before = after + taken;
   // A role that borrows one resource is not protected by its guarantee of another resource, if it
   // was already below that guarantee.
@@ -54,14 +55,14 @@ void VictimChecker::check_guarantee(const QuotaConfig& quota, Time now) const {
   for (const auto& [resource, amount] : quota.guarantees) {
     if (taken.get(resource) == Quantity{} || after.get(resource) >= amount) continue;
     if (owes && before.get(resource) < amount) continue;
-    return broken(now, "guarantee: task " + name + " was ended, which leaves role " +
-                           quota.role.str() + " with '" + to_string(after) + "' of its guarantee " +
-                           to_string(guarantee));
+    return report_violation(now, "guarantee: task " + name + " was ended, which leaves role " +
+                                     quota.role.str() + " with '" + to_string(after) +
+                                     "' of its guarantee " + to_string(guarantee));
   }
 }
 
-bool VictimChecker::follow(FrameworkId framework, const Text& name, Group& group) const {
-  const auto& tasks = books().leader().tasks();
+bool VictimChecker::update_group(FrameworkId framework, const Text& name, Group& group) const {
+  const auto& tasks = ledger().leader().tasks();
   std::set<Text> started;
   bool any = false;
   for (auto at = tasks.lower_bound({framework, {}});
@@ -78,31 +79,33 @@ bool VictimChecker::follow(FrameworkId framework, const Text& name, Group& group
 }
 
 void VictimChecker::check_away_limit(const TaskId& victim, Time now) {
-  const Ref<AwayLimit>& limit = books().live(victim)->info->away;
+  const Ref<AwayLimit>& limit = ledger().live_task(victim)->info->away;
   if (!limit) return;
   Group& group = groups_[{victim.framework, limit->group}];
-  follow(victim.framework, limit->group, group);
+  update_group(victim.framework, limit->group, group);
   if (++group.away <= limit->away_max) return;
-  broken(now, "away: task " + victim.name.str() + " was ended, so " + std::to_string(group.away) +
-                  " of its group are away, but the limit is " + std::to_string(limit->away_max));
+  report_violation(
+      now, "away: task " + victim.name.str() + " was ended, so " + std::to_string(group.away) +
+               " of its group are away, but the limit is " + std::to_string(limit->away_max));
 }
 
-void VictimChecker::judge(const Handled& what, Time now) {
-  const PreemptionBooks::News& news = books().news();
+void VictimChecker::check_event(const Handled& what, Time now) {
+  const PreemptionBooks::Changes& changes = ledger().changes();
   const Body& body = what.event.body;
   for (auto at = groups_.begin(); at != groups_.end();) {
     const auto& [framework, name] = at->first;
-    const bool changed = news.elected || body.is<Stored>() || body.is<RegisterAgent>() ||
+    const bool changed = changes.elected || body.is<Stored>() || body.is<RegisterAgent>() ||
                          (body.is<Update>() && body.as<Update>().status.framework == framework);
-    const bool over = changed && (!follow(framework, name, at->second) || at->second.away == 0);
+    const bool over =
+        changed && (!update_group(framework, name, at->second) || at->second.away == 0);
     at = over ? groups_.erase(at) : std::next(at);
   }
-  if (news.victims.empty()) return;
-  for (const Victim& victim : news.victims) {
+  if (changes.victims.empty()) return;
+  for (const Victim& victim : changes.victims) {
     check_priority(victim, now);
     check_away_limit(victim.task, now);
   }
-  for (const auto& [role, quota] : books().quotas()) check_guarantee(quota, now);
+  for (const auto& [role, quota] : ledger().quotas()) check_guarantee(quota, now);
 }
 
 }  // namespace meseta

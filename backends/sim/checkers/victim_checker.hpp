@@ -29,13 +29,13 @@ class VictimChecker final : public PreemptionRule {
     std::set<Text> started;
   };
 
-  void judge(const Handled& what, Time now) override;
+  void check_event(const Handled& what, Time now) override;
   void check_priority(const Victim& victim, Time now) const;
   void check_guarantee(const QuotaConfig& quota, Time now) const;
   void check_away_limit(const TaskId& victim, Time now);
   // Lowers `group.away` for each task of the group that has started since the last call. Returns
   // true if the group still has live tasks.
-  bool follow(FrameworkId framework, const Text& name, Group& group) const;
+  bool update_group(FrameworkId framework, const Text& name, Group& group) const;
 
   std::map<std::pair<FrameworkId, Text>, Group> groups_;
 };

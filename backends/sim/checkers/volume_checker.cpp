@@ -15,14 +15,14 @@ std::set<VolumeChecker::Name> VolumeChecker::names_in(const Resources& resources
 const std::set<VolumeChecker::Name>& VolumeChecker::acknowledged(NodeId agent) {
   const SimVolumes::DiskId disk = volumes_.disk_of(agent);
   std::erase_if(acknowledged_[disk],
-                [&](const Name& one) { return disk == 0 || given_up_.contains(one); });
+                [&](const Name& one) { return disk == 0 || destroy_sent_.contains(one); });
   return acknowledged_[disk];
 }
 
 bool VolumeChecker::has_data(NodeId agent, const Name& volume) const {
   const SimVolumes::Folders& folders = volumes_.folders(volumes_.disk_of(agent));
   const auto found = folders.find(volume.first);
-  return found != folders.end() && found->second.made_for == volume.second;
+  return found != folders.end() && found->second.container_path == volume.second;
 }
 
 void VolumeChecker::launched(const Run& run, Time now) {
@@ -98,13 +98,13 @@ void VolumeChecker::handled(const Handled& what, std::span<const Want> wants, Ti
     if (body.is<RegisterAgent>()) check_registration(what.target, body.as<RegisterAgent>(), now);
     if (body.is<ApplyOperation>() && names_in(body.as<ApplyOperation>().to).empty()) {
       for (const Name& name : names_in(body.as<ApplyOperation>().from)) {
-        if (unwanted_.contains(name)) given_up_.insert(name);
+        if (destroy_requested_.contains(name)) destroy_sent_.insert(name);
       }
     }
     if (!body.is<Accept>()) continue;
     for (const Operation& operation : body.as<Accept>().operations) {
       const auto* const destroy = std::get_if<Operation::Destroy>(&operation.content);
-      if (destroy != nullptr) unwanted_.merge(names_in(destroy->volumes));
+      if (destroy != nullptr) destroy_requested_.merge(names_in(destroy->volumes));
     }
   }
 }

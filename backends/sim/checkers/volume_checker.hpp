@@ -45,9 +45,9 @@ class VolumeChecker final : public Checker {
   SimVolumes& volumes_;
   std::map<SimVolumes::DiskId, std::set<Name>> acknowledged_;
   // The volumes that a framework has asked to destroy. Such a request can still be refused or lost.
-  std::set<Name> unwanted_;
+  std::set<Name> destroy_requested_;
   // The volumes whose DESTROY operation a master has forwarded to the agent.
-  std::set<Name> given_up_;
+  std::set<Name> destroy_sent_;
   // The number of tasks that use each volume, keyed by place and folder.
   std::map<std::pair<Place, std::string>, std::uint32_t> users_;
 };

@@ -37,7 +37,7 @@ void DirectAgents::join(NodeId agent, Place place) {
 void DirectAgents::vanish(NodeId agent, Time now, const std::function<void(const Task&)>& lost) {
   if (!up(agent)) return;
   agents_[agent.value].up = false;
-  roster_of(agent).for_each(lives(), [&](std::uint32_t slot) {
+  roster_of(agent).for_each(is_live(), [&](std::uint32_t slot) {
     const Task& task = tasks_[slot];
     if (!task.over) stop(run_of(task), now);
     lost(task);
@@ -60,10 +60,10 @@ Time DirectAgents::launch(const Launch& launch, std::span<const Ref<TaskInfo>> t
   framework.tasks += static_cast<std::uint32_t>(tasks.size());
   Slot group = kNoSlot;
   for (const Ref<TaskInfo>& info : tasks) {
-    const bool alike = framework.like && are_alike(*framework.like, *info);
-    if (!alike) framework.like = info;
+    const bool alike = framework.prototype && are_alike(*framework.prototype, *info);
+    if (!alike) framework.prototype = info;
     if (!alike || group == kNoSlot) {
-      group = groups_.make({.like = framework.like,
+      group = groups_.make({.prototype = framework.prototype,
                             .started = started,
                             .agent = info->agent,
                             .node = launch.agent,
@@ -96,13 +96,13 @@ void DirectAgents::add_task(const Launch& launch, Slot group, const TaskInfo& in
           .recorded = launch.recorded,
           .awaited = ends,
           .fails = script->outcome == End::Fail,
-          .obeys = ends && !script->lingers};
-  if (!rosters_.empty()) rosters_[launch.agent.value].add({slot, task.generation}, lives());
-  Group& its = groups_[group];
-  ++its.tasks;
-  checkers_.launched({its.place, its.node, launch.id, info, true, its.started}, now);
-  usage_.begin(launch.id, *info.resources, its.started, now);
-  if (ends) ends_.add(its.started + script->runs, slot);
+          .stops_promptly = ends && !script->lingers};
+  if (!rosters_.empty()) rosters_[launch.agent.value].add({slot, task.generation}, is_live());
+  Group& shared = groups_[group];
+  ++shared.tasks;
+  checkers_.launched({shared.place, shared.node, launch.id, info, true, shared.started}, now);
+  usage_.begin(launch.id, *info.resources, shared.started, now);
+  if (ends) ends_.add(shared.started + script->runs, slot);
 }
 
 // If the task ends by itself before the kill takes effect, its own end is reported and the kill has
@@ -116,7 +116,7 @@ void DirectAgents::kill(DirectTaskId id, std::optional<Duration> grace, Time now
   ++agent.messages;
   Time dead =
       now + round_trip(agent) + kill_latency_.draw(kDirectKill, agent.place.value, agent.messages);
-  if (!task.obeys) dead = dead + grace.value_or(group.like->kill_grace);
+  if (!task.stops_promptly) dead = dead + grace.value_or(group.prototype->kill_grace);
   steps_.add(std::max(dead, group.started), DirectStep::Kind::Death, id, TaskState::Killed);
 }
 
@@ -131,10 +131,11 @@ std::optional<DirectTaskId> DirectAgents::take_end() {
 
 LaunchWatch::Run DirectAgents::run_of(const Task& task) {
   const Group& group = group_of(task);
-  shown_.name = task.name;
-  shown_.agent = group.agent;
-  shown_.resources = group.like->resources;
-  return {group.place, group.node, frameworks_[group.framework].id, shown_, true, group.started};
+  scratch_info_.name = task.name;
+  scratch_info_.agent = group.agent;
+  scratch_info_.resources = group.prototype->resources;
+  return {group.place,   group.node, frameworks_[group.framework].id,
+          scratch_info_, true,       group.started};
 }
 
 void DirectAgents::end(Task& task, TaskState state, Time now) {
@@ -166,7 +167,7 @@ Roster& DirectAgents::roster_of(NodeId agent) {
     for (std::uint32_t slot = 0; slot < tasks_.size(); ++slot) {
       const Task& task = tasks_[slot];
       if (task.name.empty()) continue;
-      rosters_[group_of(task).node.value].add({slot, task.generation}, lives());
+      rosters_[group_of(task).node.value].add({slot, task.generation}, is_live());
     }
   }
   return rosters_[agent.value];
@@ -176,7 +177,7 @@ std::optional<DirectTaskId> DirectAgents::find(NodeId agent, FrameworkId framewo
                                                const Text& name) {
   std::optional<DirectTaskId> found;
   if (!up(agent)) return found;
-  roster_of(agent).for_each(lives(), [&](std::uint32_t slot) {
+  roster_of(agent).for_each(is_live(), [&](std::uint32_t slot) {
     const Task& task = tasks_[slot];
     if (task.name != name || frameworks_[group_of(task).framework].id != framework) return;
     found = {slot, task.generation};

@@ -39,7 +39,7 @@ class DirectAgents {
   // The common data of tasks that were launched together and are alike (see are_alike()).
   struct Group {
     // The TaskInfo of some task that is alike, which stands for all tasks of the group.
-    Ref<TaskInfo> like;
+    Ref<TaskInfo> prototype;
     Time started;
     AgentId agent;
     NodeId node;
@@ -55,7 +55,8 @@ class DirectAgents {
     bool recorded : 1 = false;  // True if the master has a record of the task.
     bool awaited : 1 = false;   // True while TaskEnds has an entry for this slot.
     bool fails : 1 = false;     // True if the task fails when it ends by itself.
-    bool obeys : 1 = false;     // True if a kill ends the task without using up its grace period.
+    bool stops_promptly : 1 =
+        false;  // True if a kill ends the task without using up its grace period.
     bool killed : 1 = false;
     bool over : 1 = false;  // True if the task has ended, but the master does not know that yet.
   };
@@ -109,13 +110,13 @@ class DirectAgents {
 
   // Returns the task that will probably end after `others` other tasks have ended, or null. The
   // result is only a guess, for prefetching.
-  [[nodiscard]] const Task* ahead(std::size_t others) const {
-    const std::optional<std::uint32_t> slot = ends_.ahead(others);
+  [[nodiscard]] const Task* peek_end(std::size_t others) const {
+    const std::optional<std::uint32_t> slot = ends_.peek(others);
     return slot ? &tasks_[*slot] : nullptr;
   }
   void prefetch(NodeId agent) const { checkers_.prefetch(agents_[agent.value].place); }
   void prefetch(const Group& group) const {
-    group.like.prefetch();
+    group.prototype.prefetch();
     checkers_.prefetch(group.place);
     usage_.prefetch(frameworks_[group.framework].id);
   }
@@ -135,7 +136,7 @@ class DirectAgents {
     std::uint32_t tasks = 0;
     // The TaskInfo of the framework's latest group. The next group shares it if its tasks are
     // alike.
-    Ref<TaskInfo> like;
+    Ref<TaskInfo> prototype;
   };
 
   [[nodiscard]] Duration round_trip(const Agent& agent) const;
@@ -144,7 +145,7 @@ class DirectAgents {
   void stop(const LaunchWatch::Run& run, Time now);
   void free_slot(std::uint32_t slot) { tasks_[slot].group = std::exchange(free_, slot) & kNoTask; }
   [[nodiscard]] Roster& roster_of(NodeId agent);
-  [[nodiscard]] auto lives() const {
+  [[nodiscard]] auto is_live() const {
     return
         [this](Roster::Entry entry) { return tasks_[entry.slot].generation == entry.generation; };
   }
@@ -167,7 +168,7 @@ class DirectAgents {
   std::vector<Framework> frameworks_;
   // A reusable TaskInfo that is passed to the checkers when a task ends. Only its name, agent and
   // resources are set.
-  TaskInfo shown_;
+  TaskInfo scratch_info_;
 };
 
 }  // namespace meseta

@@ -39,11 +39,12 @@ void DirectCosts::reconcile(NodeId master, Time now) {
   }
 }
 
-Time DirectCosts::call(NodeId master, const Body& message, std::uint32_t unrecorded, Time now) {
+Time DirectCosts::charge_call(NodeId master, const Body& message, std::uint32_t unrecorded,
+                              Time now) {
   if (!costs_.used()) return now;
   const Time done = costs_.serve(master, message, now);
   if (message.is<Reconcile>() && message.as<Reconcile>().tasks.empty()) {
-    send(master, kind_of<UpdateForward>, unrecorded, now);
+    charge_send(master, kind_of<UpdateForward>, unrecorded, now);
   }
   return done;
 }
@@ -51,12 +52,12 @@ Time DirectCosts::call(NodeId master, const Body& message, std::uint32_t unrecor
 std::optional<Time> DirectCosts::queue_updates(NodeId master, TaskState state, std::int64_t tasks,
                                                Time now) {
   const Time done = costs_.serve_updates(master, state, tasks, now);
-  if (unread_ == 0 && done - now <= kUnnoticed) return std::nullopt;
+  if (unread_ == 0 && done - now <= kNegligibleWait) return std::nullopt;
   ++unread_;
   return done;
 }
 
-Duration DirectCosts::send(NodeId master, const Body& message, Time now) {
+Duration DirectCosts::charge_send(NodeId master, const Body& message, Time now) {
   if (!costs_.used()) return {};
   const Duration cost = costs_.send(message);
   costs_.occupy(master, cost, now);

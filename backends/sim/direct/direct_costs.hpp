@@ -22,7 +22,7 @@ class DirectCosts {
  public:
   // A message that would wait no longer than this is handled at once, which saves a step. Its cost
   // is still charged. The value is far below the time that a task takes to start.
-  static constexpr Duration kUnnoticed = microseconds(100);
+  static constexpr Duration kNegligibleWait = microseconds(100);
 
   // The arguments must outlive this object.
   DirectCosts(MasterCosts& costs, const DirectAgents& agents) : costs_(costs), agents_(agents) {}
@@ -36,19 +36,20 @@ class DirectCosts {
   // Charges the master for a call that a framework sends now, and returns the time at which the
   // master is done with it. `unrecorded` is the number of the framework's tasks of which the master
   // has no record.
-  [[nodiscard]] Time call(NodeId master, const Body& message, std::uint32_t unrecorded, Time now);
+  [[nodiscard]] Time charge_call(NodeId master, const Body& message, std::uint32_t unrecorded,
+                                 Time now);
   // Charges the master for the updates of `tasks` tasks. Returns nothing if the caller should
   // handle the updates at once. Otherwise returns the time at which the master is done with them,
   // and the caller must call read() at that time.
-  [[nodiscard]] std::optional<Time> updates(NodeId master, TaskState state, std::int64_t tasks,
-                                            Time now) {
+  [[nodiscard]] std::optional<Time> charge_updates(NodeId master, TaskState state,
+                                                   std::int64_t tasks, Time now) {
     return costs_.used() ? queue_updates(master, state, tasks, now) : std::nullopt;
   }
   void read() { --unread_; }
   // These functions charge the master for sending messages. The first takes one message and returns
   // its cost. The second takes a number of messages of one kind, and adds no cost per item.
-  Duration send(NodeId master, const Body& message, Time now);
-  void send(NodeId master, Kind kind, std::int64_t messages, Time now) {
+  Duration charge_send(NodeId master, const Body& message, Time now);
+  void charge_send(NodeId master, Kind kind, std::int64_t messages, Time now) {
     if (costs_.used()) costs_.occupy(master, costs_.spend_on(kind, messages), now);
   }
 

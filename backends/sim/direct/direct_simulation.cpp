@@ -84,8 +84,8 @@ void DirectSimulation::step() {
   catch_up();
   if (steps_.next() == clock_.now()) return take_step();
   if (agents_.next_end() == clock_.now()) return take_end();
-  run_ = kTimeMax;
-  ring(master_, kRunAlarm);
+  next_allocation_ = kTimeMax;
+  fire_alarm(master_, kRunAlarm);
 }
 
 // Prefetches the memory of a framework that will be woken soon. This matters only with many
@@ -109,8 +109,8 @@ void DirectSimulation::take_step() {
   switch (step.kind()) {
     case Step::Call:
       return serve(framework_at(node), {step.take_body(), step.session(), node});
-    case Step::News: {
-      --framework_at(node).news;
+    case Step::Message: {
+      --framework_at(node).in_flight;
       const Event event{step.take_body(), step.session(), master_};
       if (loop_.hears(event.session, node)) call(node, event);
       return;
@@ -130,7 +130,7 @@ void DirectSimulation::take_step() {
     case Step::Wake:
       if (nodes_[node.value].wake != step.at()) return;
       nodes_[node.value].wake = kTimeMax;
-      return ring(node, kWakeAlarm);
+      return fire_alarm(node, kWakeAlarm);
   }
 }
 
@@ -149,14 +149,14 @@ bool DirectSimulation::take(NodeId from, const Want& want) {
                       : std::max(clock_.global(from, want.at), clock_.now());
   if (runs) {
     master_ = from;
-    run_ = at;
+    next_allocation_ = at;
   } else if (std::exchange(node.wake, at) != at && at != kTimeMax) {
     steps_.add_wake(at, from);
   }
   return true;
 }
 
-void DirectSimulation::ring(NodeId node, std::uint32_t kind) {
+void DirectSimulation::fire_alarm(NodeId node, std::uint32_t kind) {
   alarm_.node.value.kind = kind;
   call(node, {alarm_.body(), {}, {}});
 }
@@ -167,7 +167,7 @@ void DirectSimulation::send(NodeId from, SessionId session, Body message) {
   if (sender == Boot::Role::Scheduler) master_ = to;
   if (message.is<RunTask>()) return run_task(to, message);
   if (message.is<KillTask>()) {
-    costs_.send(from, message, clock_.now());
+    costs_.charge_send(from, message, clock_.now());
     return kill_task(to, message.as<KillTask>());
   }
   const bool of_agent = sender == Boot::Role::Agent || nodes_[to.value].role == Boot::Role::Agent;
@@ -176,8 +176,8 @@ void DirectSimulation::send(NodeId from, SessionId session, Body message) {
   if (carries_all_ || !framework.id.valid())
     return carry(from, framework, session, std::move(message));
   if (sender == Boot::Role::Scheduler) return send_call(framework, session, std::move(message));
-  const Duration delay = costs_.send(from, message, clock_.now());
-  send_news(framework, session, std::move(message), delay);
+  const Duration delay = costs_.charge_send(from, message, clock_.now());
+  send_to_framework(framework, session, std::move(message), delay);
 }
 
 void DirectSimulation::carry(NodeId from, Framework& framework, SessionId session, Body message) {
@@ -185,10 +185,10 @@ void DirectSimulation::carry(NodeId from, Framework& framework, SessionId sessio
   if (!arrival) return;
   framework.session = session;
   const bool calls = from == framework.node;
-  (calls ? framework.called : framework.told) = *arrival;
-  if (calls) framework.carried = *arrival;
-  if (!calls) ++framework.news;
-  steps_.add(*arrival, calls ? Step::Call : Step::News, framework.node, std::move(message),
+  (calls ? framework.call_arrival : framework.message_arrival) = *arrival;
+  if (calls) framework.carried_arrival = *arrival;
+  if (!calls) ++framework.in_flight;
+  steps_.add(*arrival, calls ? Step::Call : Step::Message, framework.node, std::move(message),
              session);
 }
 
@@ -198,21 +198,21 @@ void DirectSimulation::carry(NodeId from, Framework& framework, SessionId sessio
 void DirectSimulation::send_call(Framework& framework, SessionId session, Body message) {
   const std::uint32_t index = nodes_[framework.node.value].index;
   const std::uint32_t unrecorded = records_all_ ? 0 : agents_.tasks_of(index);
-  const Time done = costs_.call(master_, message, unrecorded, clock_.now());
+  const Time done = costs_.charge_call(master_, message, unrecorded, clock_.now());
   const Time arrival = done + latency_.draw(kToFramework, index, loop_.dispatcher().events()) +
                        latency_.draw(kFromFramework, index, ++framework.calls);
-  framework.called = std::max(framework.called, arrival);
-  steps_.add(framework.called, Step::Call, framework.node, std::move(message), session);
+  framework.call_arrival = std::max(framework.call_arrival, arrival);
+  steps_.add(framework.call_arrival, Step::Call, framework.node, std::move(message), session);
 }
 
-void DirectSimulation::send_news(Framework& framework, SessionId session, Body message,
-                                 Duration delay) {
-  if (framework.news == 0 && delay <= DirectCosts::kUnnoticed) {
+void DirectSimulation::send_to_framework(Framework& framework, SessionId session, Body message,
+                                         Duration delay) {
+  if (framework.in_flight == 0 && delay <= DirectCosts::kNegligibleWait) {
     return call(framework.node, {std::move(message), session, master_});
   }
-  ++framework.news;
-  framework.told = std::max(framework.told, clock_.now() + delay);
-  steps_.add(framework.told, Step::News, framework.node, std::move(message), session);
+  ++framework.in_flight;
+  framework.message_arrival = std::max(framework.message_arrival, clock_.now() + delay);
+  steps_.add(framework.message_arrival, Step::Message, framework.node, std::move(message), session);
 }
 
 void DirectSimulation::serve(Framework& framework, const Event& event) {

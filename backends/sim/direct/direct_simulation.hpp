@@ -62,7 +62,9 @@ class DirectSimulation final : public Transport, private AlarmDelegate {
     if (master_.valid()) costs_.catch_up(master_, clock_.now());
   }
 
-  [[nodiscard]] Time next() const { return std::min({steps_.next(), agents_.next_end(), run_}); }
+  [[nodiscard]] Time next() const {
+    return std::min({steps_.next(), agents_.next_end(), next_allocation_});
+  }
   // Runs the earliest step. The clock must already be at the time that next() returns.
   void step();
 
@@ -90,11 +92,11 @@ class DirectSimulation final : public Transport, private AlarmDelegate {
     const SchedulerPolicy* policy = nullptr;
     NodeId node;
     SessionId session;
-    std::uint32_t news = 0;  // The number of messages in flight to the framework.
-    Time told;               // The arrival time of the last message sent to the framework.
-    Time called;             // The arrival time of the framework's last call at the master.
+    std::uint32_t in_flight = 0;  // The number of messages in flight to the framework.
+    Time message_arrival;         // The arrival time of the last message sent to the framework.
+    Time call_arrival;            // The arrival time of the framework's last call at the master.
     // The arrival time of the last call that was sent by carry(), with only its own latency.
-    Time carried;
+    Time carried_arrival;
     std::uint64_t calls = 0;
   };
   // A message body that is reused for every event of its type, which saves an allocation.
@@ -115,9 +117,9 @@ class DirectSimulation final : public Transport, private AlarmDelegate {
   bool take(NodeId from, const Want& want) override;
   void prefetch_wakes() const;
   void take_step();
-  void ring(NodeId node, std::uint32_t kind);
+  void fire_alarm(NodeId node, std::uint32_t kind);
   void send_call(Framework& framework, SessionId session, Body message);
-  void send_news(Framework& framework, SessionId session, Body message, Duration delay);
+  void send_to_framework(Framework& framework, SessionId session, Body message, Duration delay);
   void carry(NodeId from, Framework& framework, SessionId session, Body message);
   void serve(Framework& framework, const Event& event);
   void call(NodeId node, const Event& event);
@@ -163,8 +165,8 @@ class DirectSimulation final : public Transport, private AlarmDelegate {
   DirectCosts costs_;
   std::vector<Node> nodes_;
   std::vector<Framework> frameworks_;  // Indexed by the framework's index in the scenario.
-  NodeId master_;        // The leader, which never changes during a direct simulation.
-  Time run_ = kTimeMax;  // The time of the next run of the leader's allocator.
+  NodeId master_;                    // The leader, which never changes during a direct simulation.
+  Time next_allocation_ = kTimeMax;  // The time of the next run of the leader's allocator.
   Outbox master_out_;
   Outbox framework_out_;
   std::vector<Ref<TaskInfo>> launched_;  // A buffer that each ACCEPT call reuses.

@@ -27,7 +27,7 @@ class DirectStep {
     // The first four kinds have a message body. If that message is to or from a framework, the step
     // also has the framework's session.
     Call,     // A call of the framework node() reaches the master.
-    News,     // A message from the master reaches the framework node().
+    Message,  // A message from the master reaches the framework node().
     Start,    // The tasks of an Accept or a RunTask start on the agent node().
     Started,  // The master has read the updates that say that these tasks have started.
     // The next three kinds have a task and its final state.

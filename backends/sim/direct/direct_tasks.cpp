@@ -40,7 +40,7 @@ bool DirectSimulation::accept(Framework& framework, const Event& event) {
       launched_, now);
   steps_.add(started, Step::Start, agent->node, event.body, event.session);
   loop_.count_sent(kind_of<RunTask>, launched_.size());
-  costs_.send(master_, kind_of<RunTask>, std::ssize(launched_), now);
+  costs_.charge_send(master_, kind_of<RunTask>, std::ssize(launched_), now);
   launched_.clear();
   return true;
 }
@@ -49,12 +49,12 @@ bool DirectSimulation::accept(Framework& framework, const Event& event) {
 // calls took only their own latency, so the latency of the update that answers them must still be
 // added.
 Duration DirectSimulation::owed_by(const Framework& framework) const {
-  return !carries_all_ && clock_.now() <= framework.carried ? mean_latency_ : Duration{};
+  return !carries_all_ && clock_.now() <= framework.carried_arrival ? mean_latency_ : Duration{};
 }
 
 void DirectSimulation::run_task(NodeId agent, const Body& message) {
   const Time now = clock_.now();
-  costs_.send(master_, message, now);
+  costs_.charge_send(master_, message, now);
   if (!agents_.up(agent)) return;
   const RunTask& run = message.as<RunTask>();
   const std::uint32_t index = *census_.find(run.framework);
@@ -90,7 +90,7 @@ void DirectSimulation::record_victim(const Framework& framework, const Kill& kil
 void DirectSimulation::record(const DirectAgents::Task& task) {
   if (task.recorded) return;
   const DirectAgents::Group& group = agents_.group_of(task);
-  TaskInfo info = *group.like;
+  TaskInfo info = *group.prototype;
   info.name = task.name;
   info.agent = group.agent;
   record_task(leader(), frameworks_[group.framework].id, std::move(info));
@@ -106,7 +106,7 @@ void DirectSimulation::vanish(NodeId agent) {
 void DirectSimulation::start(NodeId agent, SessionId session, Body launch) {
   if (!agents_.up(agent)) return;
   const std::int64_t tasks = launch.is<RunTask>() ? 1 : std::ssize(tasks_of_launch(launch));
-  const auto read = costs_.updates(master_, TaskState::Running, tasks, clock_.now());
+  const auto read = costs_.charge_updates(master_, TaskState::Running, tasks, clock_.now());
   if (read) return steps_.add(*read, Step::Started, agent, std::move(launch), session);
   report_start(agent, session, launch);
 }
@@ -132,20 +132,20 @@ void DirectSimulation::report_start(NodeId agent, SessionId session, const Body&
 // earlier call has loaded.
 void DirectSimulation::prefetch_ends() {
   constexpr std::size_t kStride = 3;
-  const DirectAgents::Task* const last = agents_.ahead(4 * kStride);
+  const DirectAgents::Task* const last = agents_.peek_end(4 * kStride);
   if (last == nullptr) return;
   __builtin_prefetch(last);
-  __builtin_prefetch(&agents_.group_of(*agents_.ahead(3 * kStride)));
+  __builtin_prefetch(&agents_.group_of(*agents_.peek_end(3 * kStride)));
   const Allocator& allocator = *leader().allocator;
   for (const int step : {0, 1}) {
-    const DirectAgents::Task& task = *agents_.ahead((2 - step) * kStride);
+    const DirectAgents::Task& task = *agents_.peek_end((2 - step) * kStride);
     if (task.name.empty()) continue;
     const DirectAgents::Group& group = agents_.group_of(task);
     const Framework& framework = frameworks_[group.framework];
     allocator.prefetch(framework.id, step);
     framework.policy->prefetch(task.name, step + 1);
     if (step == 1) {
-      __builtin_prefetch(&*group.like->resources);
+      __builtin_prefetch(&*group.prototype->resources);
       continue;
     }
     allocator.prefetch(group.agent);
@@ -172,7 +172,7 @@ void DirectSimulation::end(DirectTaskId id, TaskState state) {
 }
 
 void DirectSimulation::send_end(DirectTaskId id, TaskState state) {
-  const auto read = costs_.updates(master_, state, 1, clock_.now());
+  const auto read = costs_.charge_updates(master_, state, 1, clock_.now());
   if (read) return steps_.add(*read, Step::Ended, id, state);
   report_end(id, state);
 }
@@ -191,7 +191,7 @@ void DirectSimulation::report_end(DirectTaskId id, TaskState state) {
   }
   master::State& m = leader();
   const Time now = clock_.local(master_, clock_.now());
-  m.allocator->release(framework.id, framework.role, group.agent, *group.like->resources, now);
+  m.allocator->release(framework.id, framework.role, group.agent, *group.prototype->resources, now);
   agents_.remove(id);
   master::arm_alarms(m, {Event{}, now, master_out_});
   if (!master_out_.wants().empty()) {
@@ -225,9 +225,10 @@ void DirectSimulation::update_framework(Framework& framework) {
   if (carries_all_) {
     return carry(master_, framework, framework.session, loop_.dispatcher().bodies().make(update));
   }
-  costs_.send(master_, kind_of<UpdateForward>, 1, clock_.now());
-  if (framework.news > 0) {
-    return send_news(framework, framework.session, loop_.dispatcher().bodies().make(update), {});
+  costs_.charge_send(master_, kind_of<UpdateForward>, 1, clock_.now());
+  if (framework.in_flight > 0) {
+    return send_to_framework(framework, framework.session, loop_.dispatcher().bodies().make(update),
+                             {});
   }
   call(framework.node, {forward_.body(), framework.session, master_});
 }

@@ -34,7 +34,7 @@ class TaskEnds {
 
   // Returns the slot that will probably be popped after `others` other entries, if that is known.
   // The result is only a guess, for prefetching.
-  [[nodiscard]] std::optional<std::uint32_t> ahead(std::size_t others) const {
+  [[nodiscard]] std::optional<std::uint32_t> peek(std::size_t others) const {
     if (others >= sorted_.size()) return std::nullopt;
     return static_cast<std::uint32_t>(sorted_[sorted_.size() - 1 - others]);
   }

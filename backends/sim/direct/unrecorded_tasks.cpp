@@ -18,7 +18,7 @@ namespace {
 
 // Returns true if the master would use these resources unchanged: it has no GPU cards to choose and
 // no shared volumes to look up.
-bool is_taken_as_it_is(const Ref<Resources>& resources) {
+bool is_used_unchanged(const Ref<Resources>& resources) {
   if (!master::validate_taken(resources)) return false;
   const bool names_cards = resources->gpus() == Quantity{} || !resources->cards().empty();
   return names_cards && (resources->simple() || resources->shared().empty());
@@ -56,7 +56,7 @@ bool launch_unrecorded(master::State& m, const Accept& call, Slot framework,
     if (!task) return false;
     if (valid == nullptr || !are_alike(*valid, *task) || task->agent != valid->agent ||
         !has_plain_name(*task)) {
-      if (!task->command || task->executor || !is_taken_as_it_is(task->resources) ||
+      if (!task->command || task->executor || !is_used_unchanged(task->resources) ||
           !master::authorize_launch(m, framework, *task, nullptr) ||
           !master::validate_task(m, framework, offer.agent, role, *task)) {
         return false;

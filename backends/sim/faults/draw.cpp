@@ -28,7 +28,7 @@ constexpr Site kLasts{"faults.lasts"};
 constexpr Site kSize{"faults.size"};
 
 // With at least this many possible kinds, a run often uses fewer than half of them.
-constexpr std::size_t kMany = 16;
+constexpr std::size_t kManyKinds = 16;
 constexpr std::uint64_t kTimesMax = 3;
 constexpr Duration kShortest = milliseconds(1);
 
@@ -41,7 +41,7 @@ class Drawer {
 
   [[nodiscard]] auto victims(const FaultKind& kind) const {
     boost::container::static_vector<FaultKind::Victims, 3> found;
-    if (!concerns(scenario_, kind.kind)) return found;
+    if (!can_draw(scenario_, kind.kind)) return found;
     if (kind.hits(FaultKind::Masters)) found.push_back(FaultKind::Masters);
     if (kind.hits(FaultKind::Agents) && agents_ > 0) found.push_back(FaultKind::Agents);
     if (kind.hits(FaultKind::Frameworks) && frameworks_ > 0) found.push_back(FaultKind::Frameworks);
@@ -57,7 +57,8 @@ class Drawer {
       if (!victims(fault_kind(kind)).empty()) able.push_back(&fault_kind(kind));
     }
     std::vector<const FaultKind*> on;
-    const std::uint64_t halvings = able.size() < kMany ? 1 : 1 + choices_.below(4, kShare, 0, 0);
+    const std::uint64_t halvings =
+        able.size() < kManyKinds ? 1 : 1 + choices_.below(4, kShare, 0, 0);
     const std::uint64_t one_of = std::uint64_t{1} << halvings;
     std::copy_if(able.begin(), able.end(), std::back_inserter(on), [&](const FaultKind* kind) {
       return choices_.below(one_of, kOn, entity(*kind, 0), 0) == 0;
@@ -109,7 +110,7 @@ class Drawer {
 
   void name_victim(FaultKind::Victims victim, FaultSpec& fault) const {
     if (victim == FaultKind::Masters) {
-      fault.master = a_master();
+      fault.master = draw_master();
     } else if (victim == FaultKind::Frameworks) {
       auto member = static_cast<std::uint32_t>(below(frameworks_, kWhom));
       fault.framework = framework_name(owner(scenario_.frameworks, member), member);
@@ -127,7 +128,7 @@ class Drawer {
     }
   }
 
-  [[nodiscard]] std::string a_master() const {
+  [[nodiscard]] std::string draw_master() const {
     const std::uint64_t scope = below(8, kScope);
     if (scope < 4) return FaultSpec::kLeader;
     if (scope == 4) return FaultSpec::kAllMasters;
@@ -153,7 +154,7 @@ class Drawer {
 
 }  // namespace
 
-bool concerns(const Scenario& scenario, FaultSpec::Kind kind) {
+bool can_draw(const Scenario& scenario, FaultSpec::Kind kind) {
   using enum FaultSpec::Kind;
   if (kind != FailCard && kind != FailImages && kind != TakeRoom) return true;
   if (scenario.frameworks.empty() || !scenario.frameworks.back().runs_services()) return false;

@@ -20,7 +20,7 @@ namespace meseta {
 
 // Returns true if faults of this kind can be drawn for the scenario. Some kinds are drawn only for
 // scenarios with services, so that they do not change which faults a seed gives in other scenarios.
-[[nodiscard]] bool concerns(const Scenario& scenario, FaultSpec::Kind kind);
+[[nodiscard]] bool can_draw(const Scenario& scenario, FaultSpec::Kind kind);
 
 // Returns random faults of the allowed kinds, sorted by their start time. All faults begin at
 // `from` or later and have healed by `until`, which must be at least 1 ms after `from`. The result

@@ -38,7 +38,7 @@ void FaultPlan::add(const FaultSpec& spec, const Topology& topology, const Scena
                                             .size = spec.size,
                                             .role = victims.role,
                                             .victims = std::move(victims.indices)},
-                                  .of_leader = spec.master == FaultSpec::kLeader,
+                                  .targets_leader = spec.master == FaultSpec::kLeader,
                                   .until = spec.heal ? at + *spec.heal : kTimeMax});
   agenda_.add(doer_, at, number, Begin);
   if (spec.heal) agenda_.add(doer_, at + *spec.heal, number, Heal);
@@ -66,7 +66,7 @@ FaultGroup* FaultPlan::group(const Fault& fault) const {
 
 void FaultPlan::begin(Planned& planned, Time now) {
   Fault& fault = planned.fault;
-  if (planned.of_leader) {
+  if (planned.targets_leader) {
     const auto leader = control_.leading_master();
     if (leader) fault.victims = {*leader};
   }

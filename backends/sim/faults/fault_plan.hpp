@@ -34,7 +34,7 @@ class FaultPlan final : private Agenda::Doer {
   void heal_all(Time now);
   // The listener is called before a fault begins or heals.
   using Listener = std::function<void(const Fault& fault, bool begins)>;
-  void tell(Listener listener) { listener_ = std::move(listener); }
+  void set_listener(Listener listener) { listener_ = std::move(listener); }
 
   // Returns the number of faults that have begun and not healed yet.
   [[nodiscard]] std::uint32_t active() const { return active_; }
@@ -51,8 +51,8 @@ class FaultPlan final : private Agenda::Doer {
 
   struct Planned {
     Fault fault;
-    bool of_leader;  // True if the fault affects the master that leads when the fault begins.
-    Time until;      // The time at which the fault heals, or kTimeMax if it never does.
+    bool targets_leader;  // True if the fault affects the master that leads when the fault begins.
+    Time until;           // The time at which the fault heals, or kTimeMax if it never does.
     bool active = false;
   };
 

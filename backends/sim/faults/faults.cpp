@@ -42,7 +42,7 @@ Faults::Faults(const World& world, const Scenario& scenario, Time start)
   world.network.suffer(troubles_);
   world.store.suffer(troubles_);
   world.launcher.suffer(troubles_);
-  world.launcher.find_images_with(
+  world.launcher.set_image_test(
       [&cast = world.cast](const TaskInfo& task) { return has_image(cast.services(), task.name); });
   world.election.suffer(troubles_);
   world.election.load_with([this](Epoch epoch) { return leadership_.load_registry(epoch); });

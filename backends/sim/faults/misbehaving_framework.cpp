@@ -17,14 +17,14 @@ namespace {
 
 // The pause after each misuse. Misusing an offer causes new offers at once, so without a pause the
 // misuse would never stop.
-constexpr Duration kRest = seconds(5);
+constexpr Duration kMisusePause = seconds(5);
 constexpr Duration kShortTask = seconds(2);
 constexpr Duration kLongTask = minutes(5);
 // The maximum number of live tasks that a burst may bring this policy to. A framework that
 // reconciles more tasks than its inbox can hold would lose every session.
 constexpr std::size_t kTasksMax = 100;
 
-Resources little() {
+Resources small_resources() {
   Resources resources;
   resources.add(Resource::of(KnownName::Cpus, Quantity{10}));
   return resources;
@@ -47,7 +47,8 @@ MisbehavingFramework::MisbehavingFramework(std::shared_ptr<SchedulerPolicy> poli
                                            std::vector<Spell> spells)
     : policy_(std::move(policy)), spells_(std::move(spells)) {}
 
-const MisbehavingFramework::Spell* MisbehavingFramework::spell(Trouble kind, Time now) const {
+const MisbehavingFramework::Spell* MisbehavingFramework::active_spell(Trouble kind,
+                                                                      Time now) const {
   const Duration since = now - start_;
   const auto found = std::find_if(spells_.begin(), spells_.end(), [&](const Spell& spell) {
     return spell.kind == kind && spell.from <= since && since < spell.until;
@@ -63,7 +64,7 @@ void MisbehavingFramework::started(Time now, Calls& calls) {
 
 void MisbehavingFramework::subscribed(FrameworkId framework, Time now, Calls& calls) {
   policy_->subscribed(framework, now, calls);
-  ask_for_room(now, calls);
+  request_capacity(now, calls);
 }
 
 void MisbehavingFramework::disconnected(Time now, Calls& calls) {
@@ -72,38 +73,38 @@ void MisbehavingFramework::disconnected(Time now, Calls& calls) {
 }
 
 void MisbehavingFramework::offered(std::span<const Offer> offers, Time now, Calls& calls) {
-  const bool rested = now >= rests_until_;
-  if (rested && ask(now, calls)) rests_until_ = now + kRest;
-  if (const Spell* const keeps = spell(Trouble::KeepOffers, now)) {
+  const bool rested = now >= paused_until_;
+  if (rested && flood_reconcile(now, calls)) paused_until_ = now + kMisusePause;
+  if (const Spell* const keeps = active_spell(Trouble::KeepOffers, now)) {
     PROBE("framework: keeps offers");
     for (const Offer& offer : offers) kept_.push_back(offer.id);
     kept_until_ = start_ + keeps->until;
-    return doze(now, calls);
+    return set_alarm(now, calls);
   }
-  if (spell(Trouble::DeclineAll, now) != nullptr) {
+  if (active_spell(Trouble::DeclineAll, now) != nullptr) {
     PROBE("framework: declines all");
     Decline decline{.offers = {}, .refuse = Duration{}};
     for (const Offer& offer : offers) decline.offers.push_back(offer.id);
     return calls.decline(std::move(decline));
   }
   std::vector<Offer> left;
-  if (spell(Trouble::TakeRoom, now) != nullptr) {
+  if (active_spell(Trouble::TakeRoom, now) != nullptr) {
     for (const Offer& offer : offers) {
-      if (!take_room(offer, now, calls)) left.push_back(offer);
+      if (!take_capacity(offer, now, calls)) left.push_back(offer);
     }
     if (left.empty()) return;
     offers = left;
   }
   if (rested && misuse(offers.front(), now, calls)) {
-    rests_until_ = now + kRest;
+    paused_until_ = now + kMisusePause;
     offers = offers.subspan(1);
   }
   if (!offers.empty()) policy_->offered(offers, now, calls);
 }
 
-bool MisbehavingFramework::ask(Time now, Calls& calls) const {
-  const Spell* const all = spell(Trouble::AskForAll, now);
-  const Spell* const strangers = spell(Trouble::AskForStrangers, now);
+bool MisbehavingFramework::flood_reconcile(Time now, Calls& calls) const {
+  const Spell* const all = active_spell(Trouble::AskForAll, now);
+  const Spell* const strangers = active_spell(Trouble::AskForStrangers, now);
   if (all != nullptr) {
     PROBE("framework: reconciles in a loop");
     for (std::int64_t i = 0; i < all->size; ++i) calls.reconcile();
@@ -123,17 +124,17 @@ bool MisbehavingFramework::misuse(const Offer& offer, Time now, Calls& calls) {
   // Tasks that really run are launched only on ordinary offers. On an offer for a shape, such a
   // task would use up a copy of the real policy's demand without that policy knowing.
   const bool ordinary = offer.shape.empty();
-  const bool reuses = ordinary && spell(Trouble::ReuseNames, now) != nullptr;
+  const bool reuses = ordinary && active_spell(Trouble::ReuseNames, now) != nullptr;
   if (reuses && !lost_.empty()) {
-    launch_what_it_lost(offer, calls);
+    relaunch_lost(offer, calls);
   } else if (reuses && !policy_->claims().empty()) {
-    launch_what_it_has(offer, calls);
-  } else if (spell(Trouble::Overdraw, now) != nullptr) {
+    launch_duplicate(offer, calls);
+  } else if (active_spell(Trouble::Overdraw, now) != nullptr) {
     launch_too_much(offer, calls);
-  } else if (const Spell* const large = spell(Trouble::LargeTasks, now);
+  } else if (const Spell* const large = active_spell(Trouble::LargeTasks, now);
              ordinary && large != nullptr) {
     launch_large(offer, large->size, calls);
-  } else if (const Spell* const burst = spell(Trouble::Burst, now);
+  } else if (const Spell* const burst = active_spell(Trouble::Burst, now);
              ordinary && burst != nullptr && own_.size() < kTasksMax) {
     launch_many(offer, burst->size, calls);
   } else {
@@ -142,7 +143,7 @@ bool MisbehavingFramework::misuse(const Offer& offer, Time now, Calls& calls) {
   return true;
 }
 
-void MisbehavingFramework::ask_for_room(Time now, Calls& calls) const {
+void MisbehavingFramework::request_capacity(Time now, Calls& calls) const {
   bool takes_room = false;
   Time next = kTimeMax;
   for (const Spell& one : spells_) {
@@ -153,19 +154,19 @@ void MisbehavingFramework::ask_for_room(Time now, Calls& calls) const {
     }
   }
   if (!takes_room) return;
-  spell(Trouble::TakeRoom, now) != nullptr ? calls.revive() : calls.suppress();
+  active_spell(Trouble::TakeRoom, now) != nullptr ? calls.revive() : calls.suppress();
   if (next != kTimeMax) calls.wake(next);
 }
 
-bool MisbehavingFramework::take_room(const Offer& offer, Time now, Calls& calls) {
+bool MisbehavingFramework::take_capacity(const Offer& offer, Time now, Calls& calls) {
   const Duration since = now - start_;
   const auto found = std::find_if(spells_.begin(), spells_.end(), [&](const Spell& one) {
     return one.from <= since && since < one.until && one.hostnames.contains(offer.info->hostname);
   });
-  const Resources room = offer.resources.filter([](const Resource& one) { return !one.revocable; });
-  if (found == spells_.end() || room.empty()) return false;
+  const Resources free = offer.resources.filter([](const Resource& one) { return !one.revocable; });
+  if (found == spells_.end() || free.empty()) return false;
   PROBE("framework: takes all free room");
-  TaskInfo task = *own_task(offer, room);
+  TaskInfo task = *make_task(offer, free);
   task.payload = encode(TaskScript{.runs = found->until - since});
   calls.accept(launch_on({offer.id}, {make_ref(std::move(task))}, Duration{}));
   return true;
@@ -174,10 +175,10 @@ bool MisbehavingFramework::take_room(const Offer& offer, Time now, Calls& calls)
 // Launches a task with the name of a task that the real policy already has. If the agent of the
 // original task is unreachable, the new task really runs, and the real policy mistakes it for the
 // original.
-void MisbehavingFramework::launch_what_it_has(const Offer& offer, Calls& calls) {
+void MisbehavingFramework::launch_duplicate(const Offer& offer, Calls& calls) {
   PROBE("framework: reuses the id of a task");
   const Text name = policy_->claims().front().task;
-  twice_.insert(name);
+  duplicates_.insert(name);
   calls.accept(launch_on({offer.id},
                          {make_ref(TaskInfo{.name = name,
                                             .agent = offer.agent,
@@ -188,7 +189,7 @@ void MisbehavingFramework::launch_what_it_has(const Offer& offer, Calls& calls) 
 
 // Launches a task with the name of an unreachable task. When that task's agent reregisters, two
 // tasks have the same name.
-void MisbehavingFramework::launch_what_it_lost(const Offer& offer, Calls& calls) {
+void MisbehavingFramework::relaunch_lost(const Offer& offer, Calls& calls) {
   PROBE("framework: reuses the id of a lost task");
   const Text name = *lost_.begin();
   lost_.erase(lost_.begin());
@@ -196,12 +197,12 @@ void MisbehavingFramework::launch_what_it_lost(const Offer& offer, Calls& calls)
   calls.accept(launch_on({offer.id},
                          {make_ref(TaskInfo{.name = name,
                                             .agent = offer.agent,
-                                            .resources = make_ref(little()),
+                                            .resources = make_ref(small_resources()),
                                             .payload = encode(TaskScript{.runs = kLongTask})})},
                          Duration{}));
 }
 
-Ref<TaskInfo> MisbehavingFramework::own_task(const Offer& offer, Resources resources, Text user) {
+Ref<TaskInfo> MisbehavingFramework::make_task(const Offer& offer, Resources resources, Text user) {
   const Text name("unruly-" + std::to_string(++launched_));
   own_[name] = offer.agent;
   return make_ref(TaskInfo{.name = name,
@@ -214,21 +215,21 @@ Ref<TaskInfo> MisbehavingFramework::own_task(const Offer& offer, Resources resou
 void MisbehavingFramework::launch_large(const Offer& offer, std::int64_t kilobytes, Calls& calls) {
   PROBE("framework: launches a large task");
   const Text user(std::string(static_cast<std::size_t>(kilobytes) << 10U, 'u'));
-  calls.accept(launch_on({offer.id}, {own_task(offer, little(), user)}, Duration{}));
+  calls.accept(launch_on({offer.id}, {make_task(offer, small_resources(), user)}, Duration{}));
 }
 
 void MisbehavingFramework::launch_too_much(const Offer& offer, Calls& calls) {
   PROBE("framework: launches tasks larger than the offer");
   Resources more = offer.resources;
   more.add(Resource::of(KnownName::Cpus, offer.resources.cpus() + Quantity{10}));
-  calls.accept(launch_on({offer.id}, {own_task(offer, std::move(more))}, Duration{}));
+  calls.accept(launch_on({offer.id}, {make_task(offer, std::move(more))}, Duration{}));
 }
 
 void MisbehavingFramework::launch_many(const Offer& offer, std::int64_t tasks, Calls& calls) {
   PROBE("framework: launches many tasks at once");
   std::vector<Ref<TaskInfo>> burst;
   for (std::int64_t i = 0; i < tasks && own_.size() < kTasksMax; ++i) {
-    burst.push_back(own_task(offer, little()));
+    burst.push_back(make_task(offer, small_resources()));
   }
   calls.accept(launch_on({offer.id}, std::move(burst), Duration{}));
 }
@@ -238,23 +239,23 @@ void MisbehavingFramework::rescinded(std::span<const OfferId> offers, Time now, 
     return std::find(offers.begin(), offers.end(), kept) != offers.end();
   });
   policy_->rescinded(offers, now, calls);
-  doze(now, calls);
+  set_alarm(now, calls);
 }
 
 void MisbehavingFramework::update(const StatusUpdate& status, Time now, Calls& calls) {
-  if (status.state == TaskState::Error && twice_.erase(status.task) > 0) return;
+  if (status.state == TaskState::Error && duplicates_.erase(status.task) > 0) return;
   if (own_.contains(status.task)) {
     if (is_terminal(status.state) || is_lost(status.state)) own_.erase(status.task);
     return;
   }
   if (status.state == TaskState::Unreachable) lost_.insert(status.task);
   policy_->update(status, now, calls);
-  doze(now, calls);
+  set_alarm(now, calls);
 }
 
 void MisbehavingFramework::agent_failed(AgentId agent, Time now, Calls& calls) {
   policy_->agent_failed(agent, now, calls);
-  doze(now, calls);
+  set_alarm(now, calls);
 }
 
 void MisbehavingFramework::woken(Time now, Calls& calls) {
@@ -262,8 +263,8 @@ void MisbehavingFramework::woken(Time now, Calls& calls) {
     calls.decline({.offers = std::exchange(kept_, {}), .refuse = Duration{}});
   }
   policy_->woken(now, calls);
-  ask_for_room(now, calls);
-  doze(now, calls);
+  request_capacity(now, calls);
+  set_alarm(now, calls);
 }
 
 void MisbehavingFramework::refused(const Text& message, Time now, Calls& calls) {
@@ -275,23 +276,23 @@ void MisbehavingFramework::refused(const Text& message, Time now, Calls& calls) 
 void MisbehavingFramework::inverse_offered(std::span<const InverseOffer> offers, Time now,
                                            Calls& calls) {
   policy_->inverse_offered(offers, now, calls);
-  doze(now, calls);
+  set_alarm(now, calls);
 }
 
 void MisbehavingFramework::inverse_rescinded(std::span<const OfferId> offers, Time now,
                                              Calls& calls) {
   policy_->inverse_rescinded(offers, now, calls);
-  doze(now, calls);
+  set_alarm(now, calls);
 }
 
 void MisbehavingFramework::operation_update(const OperationStatus& status, Time now, Calls& calls) {
   policy_->operation_update(status, now, calls);
-  doze(now, calls);
+  set_alarm(now, calls);
 }
 
 void MisbehavingFramework::calls_queued(const CallsQueued& warning, Time now, Calls& calls) {
   policy_->calls_queued(warning, now, calls);
-  doze(now, calls);
+  set_alarm(now, calls);
 }
 
 std::vector<Reconcile::Claim> MisbehavingFramework::claims() const {
@@ -300,7 +301,7 @@ std::vector<Reconcile::Claim> MisbehavingFramework::claims() const {
   return live;
 }
 
-void MisbehavingFramework::doze(Time now, Calls& calls) {
+void MisbehavingFramework::set_alarm(Time now, Calls& calls) {
   if (!kept_.empty()) calls.wake(std::max(now, kept_until_));
 }
 

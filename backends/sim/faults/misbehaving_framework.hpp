@@ -57,40 +57,40 @@ class MisbehavingFramework final : public SchedulerPolicy {
 
  private:
   // Returns the period of misbehaviour of this kind that is active now, or null if there is none.
-  [[nodiscard]] const Spell* spell(Trouble kind, Time now) const;
-  // ask() sends excessive reconciliation calls, and misuse() misuses an offer, if the matching
-  // faults are active. Each returns true if it did anything. In that case misuse() has used up the
-  // offer.
-  [[nodiscard]] bool ask(Time now, Calls& calls) const;
+  [[nodiscard]] const Spell* active_spell(Trouble kind, Time now) const;
+  // flood_reconcile() sends excessive reconciliation calls, and misuse() misuses an offer, if the
+  // matching faults are active. Each returns true if it did anything. In that case misuse() has
+  // used up the offer.
+  [[nodiscard]] bool flood_reconcile(Time now, Calls& calls) const;
   [[nodiscard]] bool misuse(const Offer& offer, Time now, Calls& calls);
   // Implements the fault TakeRoom: revives offers while that fault is active, and suppresses them
   // otherwise. Only the framework kOtherWork has this fault. Its real policy is idle, so that
   // policy wants no offers and sets no alarm.
-  void ask_for_room(Time now, Calls& calls) const;
-  [[nodiscard]] bool take_room(const Offer& offer, Time now, Calls& calls);
-  void launch_what_it_has(const Offer& offer, Calls& calls);
-  void launch_what_it_lost(const Offer& offer, Calls& calls);
+  void request_capacity(Time now, Calls& calls) const;
+  [[nodiscard]] bool take_capacity(const Offer& offer, Time now, Calls& calls);
+  void launch_duplicate(const Offer& offer, Calls& calls);
+  void relaunch_lost(const Offer& offer, Calls& calls);
   void launch_too_much(const Offer& offer, Calls& calls);
   void launch_large(const Offer& offer, std::int64_t kilobytes, Calls& calls);
   void launch_many(const Offer& offer, std::int64_t tasks, Calls& calls);
-  [[nodiscard]] Ref<TaskInfo> own_task(const Offer& offer, Resources resources, Text user = {});
+  [[nodiscard]] Ref<TaskInfo> make_task(const Offer& offer, Resources resources, Text user = {});
   // While offers are being kept unanswered, sets the framework's alarm to the end of that period.
   // This overrides any alarm of the real policy, which is not woken until then.
-  void doze(Time now, Calls& calls);
+  void set_alarm(Time now, Calls& calls);
 
   std::shared_ptr<SchedulerPolicy> policy_;
   std::vector<Spell> spells_;
   bool begun_ = false;
   Time start_;
-  Time rests_until_;
+  Time paused_until_;
   std::vector<OfferId> kept_;  // The offers that are left unanswered until kept_until_.
   Time kept_until_;
   // The tasks that were launched a second time under the same name. A TASK_ERROR is expected for
   // each of them.
-  std::set<Text> twice_;
+  std::set<Text> duplicates_;
   std::set<Text> lost_;  // The tasks that were reported as unreachable, and may reappear.
   std::map<Text, AgentId> own_;
-  std::uint64_t launched_ = 0;  // The number of tasks that own_task() has created.
+  std::uint64_t launched_ = 0;  // The number of tasks that make_task() has created.
 };
 
 // Returns `policy` wrapped in a MisbehavingFramework if the scenario has a fault that makes this

@@ -21,7 +21,7 @@ void cut(Links& links, Trouble kind, Place place) {
   links.cut(kQuorum, place);
 }
 
-void mend(Links& links, Trouble kind, Place place) {
+void restore(Links& links, Trouble kind, Place place) {
   if (kind == Trouble::CutOff) links.rejoin(place);
   if (kind == Trouble::Deaf) links.rejoin(place, Links::In);
   if (kind == Trouble::Mute) links.rejoin(place, Links::Out);
@@ -52,7 +52,7 @@ void NetworkFaults::begin(const Fault& fault, Time) {
 
 void NetworkFaults::heal(const Fault& fault, Time) {
   for (const std::uint32_t victim : fault.victims) {
-    mend(network_.links(), fault.kind, control_.seat(fault.role, victim).place);
+    restore(network_.links(), fault.kind, control_.seat(fault.role, victim).place);
   }
   if (fault.kind == Trouble::Split) network_.links().unite(fault.number);
   review();

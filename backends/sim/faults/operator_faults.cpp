@@ -14,11 +14,11 @@ namespace {
 
 // The initial pause between comparisons. Comparisons continue, with a growing pause, even while
 // there is no difference. An earlier call may not be durable yet, and must be reverted once it is.
-constexpr Duration kLookAgain = seconds(5);
+constexpr Duration kPauseMin = seconds(5);
 constexpr Duration kPauseMax = minutes(2);
 // The time after which the operator stops comparing, so that a call that is refused is not repeated
 // forever.
-constexpr Duration kPatience = hours(1);
+constexpr Duration kRetryTimeout = hours(1);
 
 Machine machine(const Text& host) {
   std::string name = host.str();
@@ -52,34 +52,36 @@ QuotaConfig limited_quota(const PolicySpec& policy, const Text& role, std::int64
 }  // namespace
 
 void OperatorFaults::begin(const Fault& fault, Time now) {
-  wishes_.push_back({fault, now});
-  note_hits();
+  active_faults_.push_back({fault, now});
+  record_targets();
   look_soon(now);
 }
 
 void OperatorFaults::heal(const Fault& fault, Time now) {
-  std::erase_if(wishes_, [&](const Wish& wish) { return wish.fault.number == fault.number; });
+  std::erase_if(active_faults_,
+                [&](const ActiveFault& wish) { return wish.fault.number == fault.number; });
   look_soon(now);
 }
 
-void OperatorFaults::note_hits() {
+void OperatorFaults::record_targets() {
   if (alone_) return;
   for (const Trouble kind : {Trouble::ChangeWeight, Trouble::ChangeQuota}) {
-    for (const auto& [role, size] : roles(kind)) hits_.emplace(kind, role);
+    for (const auto& [role, size] : roles(kind)) recent_targets_.emplace(kind, role);
   }
   for (const auto& [principal, size] : principals(Trouble::ChangeRateLimit)) {
-    hits_.emplace(Trouble::ChangeRateLimit, principal);
+    recent_targets_.emplace(Trouble::ChangeRateLimit, principal);
   }
   for (const Trouble kind : {Trouble::Deactivate, Trouble::Drain}) {
-    for (const Text& host : hosts(kind)) hits_.emplace(Trouble::Drain, host);
+    for (const Text& host : hosts(kind)) recent_targets_.emplace(Trouble::Drain, host);
   }
   for (const Trouble kind : {Trouble::Maintain, Trouble::TakeDown}) {
-    for (const Text& host : hosts(kind)) hits_.emplace(Trouble::Maintain, machine(host).hostname);
+    for (const Text& host : hosts(kind))
+      recent_targets_.emplace(Trouble::Maintain, machine(host).hostname);
   }
 }
 
 bool OperatorFaults::manages(Trouble kind, const Text& name) const {
-  return alone_ || hits_.contains({kind, name});
+  return alone_ || recent_targets_.contains({kind, name});
 }
 
 bool OperatorFaults::manages(const Machine& machine) const {
@@ -87,8 +89,8 @@ bool OperatorFaults::manages(const Machine& machine) const {
 }
 
 void OperatorFaults::look_soon(Time now) {
-  until_ = now + kPatience;
-  pause_ = kLookAgain;
+  until_ = now + kRetryTimeout;
+  pause_ = kPauseMin;
   agenda_.add(doer_, now, 0, ++mark_);
 }
 
@@ -106,21 +108,21 @@ void OperatorFaults::due(std::uint64_t, std::uint32_t mark, Time now) {
     satisfied = !set_agents(known) && satisfied;
     satisfied = !set_maintenance(known) && satisfied;
   }
-  if (satisfied && pause_ > kLookAgain) {
-    hits_.clear();
-    note_hits();
+  if (satisfied && pause_ > kPauseMin) {
+    recent_targets_.clear();
+    record_targets();
   }
   // The deadline is extended while any fault is active, because a fault can delay a call for any
   // length of time. This includes an earlier call that the registry does not show yet.
-  if (troubles_.any()) until_ = now + kPatience;
-  pause_ = satisfied ? std::min(pause_ * 2, kPauseMax) : kLookAgain;
+  if (troubles_.any()) until_ = now + kRetryTimeout;
+  pause_ = satisfied ? std::min(pause_ * 2, kPauseMax) : kPauseMin;
   agenda_.add(doer_, now + pause_, 0, mark_);
 }
 
 // Delivers a call to the leader, if there is one, and always returns true. The operator needs no
 // session, because it does not read the answers.
 template <class Call>
-bool OperatorFaults::say(Call call) {
+bool OperatorFaults::send(Call call) {
   const auto leader = control_.leading_master();
   if (!leader) return true;
   call.call = ++calls_;
@@ -131,7 +133,7 @@ bool OperatorFaults::say(Call call) {
 
 std::set<Text> OperatorFaults::hosts(Trouble kind) const {
   std::set<Text> names;
-  for (const Wish& wish : wishes_) {
+  for (const ActiveFault& wish : active_faults_) {
     if (wish.fault.kind != kind) continue;
     for (const std::uint32_t victim : wish.fault.victims) {
       names.insert(cast_.agent(victim)->hostname);
@@ -142,7 +144,7 @@ std::set<Text> OperatorFaults::hosts(Trouble kind) const {
 
 std::map<Text, std::int64_t> OperatorFaults::roles(Trouble kind) const {
   std::map<Text, std::int64_t> sizes;
-  for (const Wish& wish : wishes_) {
+  for (const ActiveFault& wish : active_faults_) {
     if (wish.fault.kind != kind) continue;
     for (const std::uint32_t victim : wish.fault.victims) {
       sizes[cast_.framework(victim)->roles.front()] = wish.fault.size;
@@ -153,7 +155,7 @@ std::map<Text, std::int64_t> OperatorFaults::roles(Trouble kind) const {
 
 std::map<Text, std::int64_t> OperatorFaults::principals(Trouble kind) const {
   std::map<Text, std::int64_t> sizes;
-  for (const Wish& wish : wishes_) {
+  for (const ActiveFault& wish : active_faults_) {
     if (wish.fault.kind != kind) continue;
     for (const std::uint32_t victim : wish.fault.victims) {
       const Text& principal = cast_.framework(victim)->principal;
@@ -180,7 +182,7 @@ bool OperatorFaults::set_weights(const Registry& known) {
   }
   if (call.weights.empty()) return false;
   PROBE("operator: changes weights");
-  return say(std::move(call));
+  return send(std::move(call));
 }
 
 bool OperatorFaults::set_quotas(const Registry& known) {
@@ -202,7 +204,7 @@ bool OperatorFaults::set_quotas(const Registry& known) {
   }
   if (call.configs.empty()) return false;
   PROBE("operator: changes quotas");
-  return say(std::move(call));
+  return send(std::move(call));
 }
 
 bool OperatorFaults::set_rate_limits(const Registry& known) {
@@ -224,7 +226,7 @@ bool OperatorFaults::set_rate_limits(const Registry& known) {
   }
   if (known.rate_limits().value_or(policy_.rate_limits) == wanted) return false;
   PROBE("operator: changes rate limits");
-  return say(UpdateRateLimits{.limits = std::move(wanted)});
+  return send(UpdateRateLimits{.limits = std::move(wanted)});
 }
 
 bool OperatorFaults::set_whitelist(Epoch epoch) {
@@ -240,38 +242,38 @@ bool OperatorFaults::set_whitelist(Epoch epoch) {
       if (listed && !struck.contains(name)) wanted->push_back(name);
     }
   }
-  if ((told_ == epoch ? whitelist_ : given) == wanted) return false;
+  if ((whitelist_epoch_ == epoch ? whitelist_ : given) == wanted) return false;
   PROBE("operator: changes the whitelist");
-  told_ = epoch;
+  whitelist_epoch_ = epoch;
   whitelist_ = wanted;
-  return say(UpdateWhitelist{.hostnames = std::move(wanted)});
+  return send(UpdateWhitelist{.hostnames = std::move(wanted)});
 }
 
 bool OperatorFaults::set_agents(const Registry& known) {
   const std::set<Text> still = hosts(Trouble::Deactivate);
   const std::set<Text> empty = hosts(Trouble::Drain);
-  bool said = false;
+  bool sent = false;
   for (const auto& [id, agent] : known.agents()) {
     const Text& name = agent.info->hostname;
     if (!manages(Trouble::Drain, name)) continue;
     if (empty.contains(name)) {
       if (agent.drain) continue;
       PROBE("operator: drains an agent");
-      said = say(DrainAgent{.agent = id});
+      sent = send(DrainAgent{.agent = id});
     } else if (agent.drain || (agent.deactivated && !still.contains(name))) {
-      said = say(ReactivateAgent{.agent = id});
+      sent = send(ReactivateAgent{.agent = id});
     } else if (still.contains(name) && !agent.deactivated) {
       PROBE("operator: deactivates an agent");
-      said = say(DeactivateAgent{.agent = id});
+      sent = send(DeactivateAgent{.agent = id});
     }
   }
-  return said;
+  return sent;
 }
 
 std::vector<MaintenanceWindow> OperatorFaults::schedule() const {
   std::vector<MaintenanceWindow> windows;
   std::set<Text> named;
-  for (const Wish& wish : wishes_) {
+  for (const ActiveFault& wish : active_faults_) {
     if (wish.fault.kind != Trouble::Maintain && wish.fault.kind != Trouble::TakeDown) continue;
     std::set<Text> hosts;
     for (const std::uint32_t victim : wish.fault.victims) {
@@ -294,7 +296,7 @@ bool OperatorFaults::set_maintenance(const Registry& known) {
     if (!manages(one)) continue;
     if (!std::binary_search(down.begin(), down.end(), one)) back.machines.push_back(one);
   }
-  if (!back.machines.empty()) return say(std::move(back));
+  if (!back.machines.empty()) return send(std::move(back));
   std::vector<MaintenanceWindow> wanted = schedule();
   for (MaintenanceWindow window : known.maintenance().schedule()) {
     std::erase_if(window.machines, [this](const Machine& one) { return manages(one); });
@@ -302,14 +304,14 @@ bool OperatorFaults::set_maintenance(const Registry& known) {
   }
   if (known.maintenance().schedule() != wanted) {
     PROBE("operator: schedules maintenance");
-    return say(UpdateMaintenance{.windows = std::move(wanted)});
+    return send(UpdateMaintenance{.windows = std::move(wanted)});
   }
   for (const Machine& one : down) {
     if (!known.maintenance().down().contains(one)) away.machines.push_back(one);
   }
   if (away.machines.empty()) return false;
   PROBE("operator: starts maintenance");
-  return say(std::move(away));
+  return send(std::move(away));
 }
 
 }  // namespace meseta

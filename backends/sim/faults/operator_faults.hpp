@@ -43,10 +43,10 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
   void look_soon(Time now);
   // Declares that other operators also change the cluster. This operator then reverts only the
   // settings that its own faults have changed recently.
-  void leave_others_changes() { alone_ = false; }
+  void allow_other_operators() { alone_ = false; }
 
  private:
-  struct Wish {
+  struct ActiveFault {
     Fault fault;
     Time since;
   };
@@ -63,14 +63,14 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
   [[nodiscard]] bool set_maintenance(const Registry& known);
 
   template <class Call>
-  bool say(Call call);
+  bool send(Call call);
   // These functions return the targets of the active faults of one kind: the hostnames of agents,
   // or the roles or principals, each with the size of its fault.
   [[nodiscard]] std::set<Text> hosts(Trouble kind) const;
   [[nodiscard]] std::map<Text, std::int64_t> roles(Trouble kind) const;
   [[nodiscard]] std::map<Text, std::int64_t> principals(Trouble kind) const;
   [[nodiscard]] std::vector<MaintenanceWindow> schedule() const;
-  void note_hits();
+  void record_targets();
   [[nodiscard]] bool manages(Trouble kind, const Text& name) const;
   [[nodiscard]] bool manages(const Machine& machine) const;
 
@@ -83,12 +83,12 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
   const Troubles& troubles_;
 
   Time now_;  // The time of the current comparison.
-  std::vector<Wish> wishes_;
+  std::vector<ActiveFault> active_faults_;
   std::set<Text> roles_;  // All roles changed so far.
   using Whitelist = std::optional<std::vector<Text>>;
   // The last whitelist that was sent, and the epoch of the master that it was sent to. They are
   // remembered here because the registry does not store the whitelist.
-  Epoch told_;
+  Epoch whitelist_epoch_;
   Whitelist whitelist_;
   std::uint64_t calls_ = 0;
   Time until_;      // The time at which the operator stops comparing.
@@ -98,7 +98,7 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
   bool alone_ = true;
   // The roles, principals and hosts that faults have changed recently. Used only if there are other
   // operators.
-  std::set<std::pair<Trouble, Text>> hits_;
+  std::set<std::pair<Trouble, Text>> recent_targets_;
 };
 
 }  // namespace meseta

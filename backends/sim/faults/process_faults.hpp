@@ -32,7 +32,7 @@ class ProcessFaults final : public FaultGroup {
  private:
   // The numbers of active faults that have ended a process's computer (`lost`), ended only the
   // process (`crashed`), or paused the process.
-  struct Taken {
+  struct Outages {
     std::uint32_t lost = 0;
     std::uint32_t crashed = 0;
     std::uint32_t paused = 0;
@@ -40,15 +40,16 @@ class ProcessFaults final : public FaultGroup {
     [[nodiscard]] bool any() const { return lost + crashed > 0; }
   };
 
-  [[nodiscard]] Taken& taken(Boot::Role role, std::uint32_t victim);
+  [[nodiscard]] Outages& outages(Boot::Role role, std::uint32_t victim);
   void pause(const Fault& fault);
   void resume(const Fault& fault);
-  void take(const Fault& fault, std::uint32_t victim);
-  void give_back(const Fault& fault, std::uint32_t victim);
+  void take_down(const Fault& fault, std::uint32_t victim);
+  void bring_up(const Fault& fault, std::uint32_t victim);
   void boot(Boot::Role role, std::uint32_t victim);
 
   ProcessControl& control_;
-  std::array<std::vector<Taken>, 3> taken_;  // Indexed by role, and then by the process's index.
+  std::array<std::vector<Outages>, 3>
+      outages_;  // Indexed by role, and then by the process's index.
 };
 
 }  // namespace meseta

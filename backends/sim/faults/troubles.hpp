@@ -29,7 +29,7 @@ class Troubles {
              Time until);
   void end(std::uint32_t fault);
 
-  [[nodiscard]] bool any() const { return !now_.empty(); }
+  [[nodiscard]] bool any() const { return !active_.empty(); }
   [[nodiscard]] bool at(Place place, Trouble kind) const { return until(place, kind) != Time{}; }
   // Returns the greatest size among the active faults of this kind at the place, or 0 if there are
   // none.
@@ -53,11 +53,11 @@ class Troubles {
 
   [[nodiscard]] std::int64_t greatest(Place place, Trouble kind) const;
   [[nodiscard]] Time last(Place place, Trouble kind) const;
-  void note_kinds();
+  void update_kinds();
   [[nodiscard]] bool any(Trouble kind) const { return kinds_[static_cast<std::uint8_t>(kind)]; }
 
-  std::vector<Entry> now_;
-  // One bit for each kind of fault, which is set if now_ has such a fault.
+  std::vector<Entry> active_;
+  // One bit for each kind of fault, which is set if active_ has such a fault.
   std::bitset<256> kinds_;
 };
 

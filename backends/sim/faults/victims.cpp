@@ -10,7 +10,7 @@ namespace meseta {
 
 namespace {
 
-std::vector<std::uint32_t> masters_called(const std::string& name, std::uint32_t masters) {
+std::vector<std::uint32_t> masters_by_name(const std::string& name, std::uint32_t masters) {
   if (name == FaultSpec::kLeader) return {};
   std::vector<std::uint32_t> all(masters);
   std::iota(all.begin(), all.end(), 0U);
@@ -20,8 +20,8 @@ std::vector<std::uint32_t> masters_called(const std::string& name, std::uint32_t
   return all;
 }
 
-std::vector<std::uint32_t> frameworks_called(const std::string& name,
-                                             const std::vector<FrameworkSpec>& frameworks) {
+std::vector<std::uint32_t> frameworks_by_name(const std::string& name,
+                                              const std::vector<FrameworkSpec>& frameworks) {
   std::vector<std::uint32_t> called;
   std::uint32_t index = 0;
   for (const FrameworkSpec& framework : frameworks) {
@@ -32,8 +32,8 @@ std::vector<std::uint32_t> frameworks_called(const std::string& name,
   return called;
 }
 
-std::vector<std::uint32_t> agents_called(const std::string& name,
-                                         const std::vector<AgentClass>& cluster) {
+std::vector<std::uint32_t> agents_by_name(const std::string& name,
+                                          const std::vector<AgentClass>& cluster) {
   std::vector<std::uint32_t> called;
   std::uint32_t first = 0;
   for (const AgentClass& agents : cluster) {
@@ -53,13 +53,13 @@ Victims victims_of(const FaultSpec& fault, const Scenario& scenario, const Topol
             !fault.master.empty() ==
         1);
   if (!fault.master.empty()) {
-    return {Boot::Role::Master, masters_called(fault.master, scenario.policy.masters)};
+    return {Boot::Role::Master, masters_by_name(fault.master, scenario.policy.masters)};
   }
   if (!fault.framework.empty()) {
-    return {Boot::Role::Scheduler, frameworks_called(fault.framework, scenario.frameworks)};
+    return {Boot::Role::Scheduler, frameworks_by_name(fault.framework, scenario.frameworks)};
   }
   if (!fault.domain.empty()) return {Boot::Role::Agent, topology.in_domain(fault.domain)};
-  return {Boot::Role::Agent, agents_called(fault.agents, scenario.cluster)};
+  return {Boot::Role::Agent, agents_by_name(fault.agents, scenario.cluster)};
 }
 
 }  // namespace meseta

@@ -285,7 +285,7 @@ ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index
       std::shared_ptr<SchedulerPolicy>& policy = policies_[index];
       if (!policy) {
         policy = make_policy(scenario_, *spec, index, choices_, classes_, census_);
-        fronts_[index] = front(index, policy);
+        fronts_[index] = wrap_policy(index, policy);
         if (!spec->policy.empty()) watch_custom_policy(index);
       }
       Driver::Options options{

@@ -58,7 +58,7 @@ class ScenarioComponents : public ComponentFactory {
     return policies_[index].get();
   }
   // Returns the tasks that the framework believes it has. This includes tasks that are known only
-  // to the wrapper from front(), and not to the policy itself.
+  // to the wrapper from wrap_policy(), and not to the policy itself.
   [[nodiscard]] std::vector<Reconcile::Claim> claims(std::uint32_t index) const {
     return fronts_[index]->claims();
   }
@@ -102,8 +102,8 @@ class ScenarioComponents : public ComponentFactory {
 
   // Returns the policy that the framework's driver calls, by default `policy` itself. A backend may
   // override this to return a wrapper around `policy`, for example to inject misbehavior.
-  virtual std::shared_ptr<SchedulerPolicy> front(std::uint32_t /*framework*/,
-                                                 std::shared_ptr<SchedulerPolicy> policy) {
+  virtual std::shared_ptr<SchedulerPolicy> wrap_policy(std::uint32_t /*framework*/,
+                                                       std::shared_ptr<SchedulerPolicy> policy) {
     return policy;
   }
 
@@ -120,7 +120,7 @@ class ScenarioComponents : public ComponentFactory {
   std::vector<Framework> frameworks_;
   // The policy of each framework, by framework index.
   std::vector<std::shared_ptr<SchedulerPolicy>> policies_;
-  // The result of front() for each framework, by framework index.
+  // The result of wrap_policy() for each framework, by framework index.
   std::vector<std::shared_ptr<SchedulerPolicy>> fronts_;
   // The task counter of each framework, by framework index. It is null unless the framework has a
   // custom policy that does not count its own tasks.
