@@ -35,7 +35,7 @@ void sync_disk_of(const std::string& folder) {
 void move(const std::string& from, const std::string& to) {
   const fs::path build = fs::path(own_program()).parent_path().parent_path();
   const auto terms = [&](const std::string& folder) {
-    return ArchiveTerms{build / "meseta-archive", folder, ArchiveTerms::Use::Move};
+    return ArchiveOptions{build / "meseta-archive", folder, ArchiveOptions::Use::Move};
   };
   Reactor reactor;
   int ended = 0;

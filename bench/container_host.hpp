@@ -65,9 +65,9 @@ class ContainerHost {
                       {.images = root + "/images", .port_mapping = way.port_mapping}, way.docker)) {
     fs::create_directories(work_);
     agent_ = reactor_.loop().add(counter_);
-    CHECK(launcher_.join(agent_, work_, {}).has_value());
+    CHECK(launcher_.add_agent(agent_, work_, {}).has_value());
   }
-  ~ContainerHost() { launcher_.leave(agent_); }
+  ~ContainerHost() { launcher_.remove_agent(agent_); }
   ContainerHost(const ContainerHost&) = delete;
   ContainerHost& operator=(const ContainerHost&) = delete;
 

@@ -128,7 +128,7 @@ void measure_idle(const std::string& work, std::chrono::seconds span) {
     tables.put(std::make_shared<services::NetworkEntry>(std::move(entry)));
   }
   AgentNetwork agent;
-  agent.start({.work = work, .port = kPort, .reported = [] {}});
+  agent.start({.work = work, .port = kPort, .on_report_changed = [] {}});
   agent.receive(tables.take_updates({}).front().update);
   std::this_thread::sleep_for(span / 6);
   const double before = processor_seconds();

@@ -12,8 +12,8 @@ class IdleLauncher final : public HostLauncher {
 
   explicit IdleLauncher(Reactor& reactor) : reactor_(reactor) {}
 
-  Result<void> join(NodeId, std::string, std::optional<Access>) override { return {}; }
-  void leave(NodeId) override {}
+  Result<void> add_agent(NodeId, std::string, std::optional<Access>) override { return {}; }
+  void remove_agent(NodeId) override {}
 
   void launch(NodeId agent, const RunTask& run) override {
     const Time now = reactor_.clock().now();

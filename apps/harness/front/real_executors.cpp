@@ -39,7 +39,7 @@ Result<ProgramStarter::Command> executor_command(RunTask run, const std::string&
   ProgramStarter::Command made{
       .program = command->program.empty() ? command->argv.front() : command->program,
       .arguments = command->argv,
-      .variables = task_variables(sandbox_place("", run), *run.task, std::nullopt)};
+      .variables = task_variables(sandbox_location("", run), *run.task, std::nullopt)};
   // Keep the PATH of this process, because a developer's framework is rarely installed in the
   // standard folders.
   std::erase_if(made.variables, [](const std::string& one) { return one.starts_with("PATH="); });

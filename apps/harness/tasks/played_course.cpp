@@ -94,7 +94,7 @@ void PlayedLauncher::connect(const Process& executor) {
 void PlayedLauncher::reach(const Process& process, TaskOrder::Stage stage) {
   if (!process.info->group || process.is_real) return;
   TaskOrder& order = machine(process.key.place).order;
-  order.reach(process.key.id, stage);
+  order.set_stage(process.key.id, stage);
   for (const Text& name : process.info->group->tasks) {
     const TaskId id{process.key.id.framework, name};
     const Slot slot = find({process.key.place, id});

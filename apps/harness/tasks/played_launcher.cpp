@@ -111,18 +111,17 @@ Result<void> PlayedLauncher::prepare(const Process& process, const RunTask& run,
   const bool by_executor = executors_.has(process.owner);
   Machine& its = machine(process.key.place);
   ContainerConfig container;
-  if (!by_executor && (words.has_container || task.group))
-    container.wants = api::container_of(task);
-  containers_.begin(process.key, task, container.wants, process.key.place.value - first_agent_);
+  if (!by_executor && (words.has_container || task.group)) container.spec = api::container_of(task);
+  containers_.begin(process.key, task, container.spec, process.key.place.value - first_agent_);
   if (by_executor) return {};
 
   if (task.group) container.parent = task.executor->name.str();
   container.labels = std::move(words.labels);
-  const auto terms = GroupTerms::of(task, container);
+  const auto terms = GroupOptions::of(task, container);
   TRY(terms);
-  if (!container.wants.problem.empty()) return refuse(container.wants.problem);
+  if (!container.spec.problem.empty()) return refuse(container.spec.problem);
   TRY(api::fields::UnmetFields(task).check());
-  return task.group ? its.order.enter(run, *terms) : Result<void>();
+  return task.group ? its.order.add_task(run, *terms) : Result<void>();
 }
 
 // Gives a short running time to each task in `member`'s group that another task waits for. Such a

@@ -40,13 +40,13 @@ class ContainerHost {
         reactor_, MESETA_INIT, minutes(15), *made, SandboxOptions(),
         [this](const ContainerEvent& event) { steps_.push_back(event.step); });
     agent_ = reactor_.loop().add(recorder_);
-    EXPECT_TRUE(launcher_->join(agent_, work_.path(), {}).has_value());
+    EXPECT_TRUE(launcher_->add_agent(agent_, work_.path(), {}).has_value());
   }
   ~ContainerHost() { leave(); }
   ContainerHost(const ContainerHost&) = delete;
   ContainerHost& operator=(const ContainerHost&) = delete;
 
-  void leave() { launcher_->leave(agent_); }  // The agent's process ends.
+  void leave() { launcher_->remove_agent(agent_); }  // The agent's process ends.
   // `container` has fields of a ContainerInfo, such as `"hostname": "a"`.
   void launch(const std::string& command, const std::string& container = "",
               const std::string& user = "") {

@@ -24,7 +24,7 @@ class LinuxBench {
   LinuxBench() { reactor_.loop().attach(transport_, store_, launcher_); }
   ~LinuxBench() {
     for (const auto& [node, folder] : folders_) {
-      if (reactor_.loop().alive(node)) launcher_.leave(node);
+      if (reactor_.loop().alive(node)) launcher_.remove_agent(node);
     }
     std::filesystem::remove_all(root_);
   }
@@ -42,7 +42,7 @@ class LinuxBench {
   void kill(NodeId node) { crash(node); }
   void crash(NodeId node) {
     close_sessions(node);
-    launcher_.leave(node);
+    launcher_.remove_agent(node);
     store_.leave(node);
     reactor_.loop().remove(node);
   }
@@ -125,7 +125,7 @@ class LinuxBench {
     const NodeId node = add(folder);
     logs_[node] = *RecordLog::open(folder + "/records.db");
     store_.join(node, logs_[node]);
-    EXPECT_TRUE(launcher_.join(node, folder, {}).has_value());
+    EXPECT_TRUE(launcher_.add_agent(node, folder, {}).has_value());
     return node;
   }
 

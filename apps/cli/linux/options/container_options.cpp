@@ -42,7 +42,7 @@ Result<void> read_default_container(const std::string& value, Options& to) {
   TRY(json);
   warn_of(*json, api::unknown_container_fields(json->text));
   to.default_container_json = json->text;
-  return store(*json, api::parse_container(json->text), to.containers.otherwise);
+  return store(*json, api::parse_container(json->text), to.containers.default_container);
 }
 
 Result<void> read_capabilities(const std::string& flag, const std::string& value,

@@ -58,7 +58,7 @@ Result<Gpus> gpus_of(const DaemonOptions& options) {
     if (!folder.empty()) wanted.search.folders.push_back(std::filesystem::absolute(folder, error));
   }
   for (const TaskFolder& task : TaskFolder::leftovers(options.work + "/agents/0", true)) {
-    wanted.in_use = wanted.in_use || InitFolder(task.path()).attended();
+    wanted.in_use = wanted.in_use || InitFolder(task.path()).has_live_init();
   }
   return Gpus::find(std::move(wanted));
 }

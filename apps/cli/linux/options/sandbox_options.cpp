@@ -26,7 +26,7 @@ std::string& cache_folder(Daemon::Options& o) { return o.sandboxes.fetch_cache; 
 std::string& hadoop_home(Daemon::Options& o) { return o.sandboxes.hadoop_home; }
 std::uint32_t& executors_listed(Daemon::Options& o) { return o.completed_executors_max; }
 Duration& sandbox_delay(Daemon::Options& o) { return o.sandbox_gc.delay; }
-Duration& sandbox_pause(Daemon::Options& o) { return o.sandbox_gc.pause; }
+Duration& sandbox_pause(Daemon::Options& o) { return o.sandbox_gc.interval; }
 
 Result<void> read_frameworks_home(const std::string& text, Daemon::Options& to) {
   const bool is_one_line = std::ranges::none_of(text, [](unsigned char c) { return c < ' '; });

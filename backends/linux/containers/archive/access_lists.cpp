@@ -73,7 +73,7 @@ Result<void> add_access_list(archive_entry* from, int kind, const KnownNames& na
     if (is_named && id < 0) {
       const auto& known = tag == ARCHIVE_ENTRY_ACL_USER ? names.users : names.groups;
       const auto found = known.find(who);
-      if (found == known.end() && !names.takes_any) {
+      if (found == known.end() && !names.accepts_unknown) {
         return refuse_at(to.path,
                          "its ACL names '" + who + "', which the agent does not know; " +
                              "create the archive with tar --xattrs, which stores numeric ids");

@@ -22,7 +22,7 @@ struct KnownNames {
   std::map<std::string, std::uint32_t> users;
   std::map<std::string, std::uint32_t> groups;
   // If true, an unknown name is accepted and counts as root. Only a survey of an archive sets this.
-  bool takes_any = false;
+  bool accepts_unknown = false;
 
   // Returns the users and groups in /etc/passwd and /etc/group.
   [[nodiscard]] static KnownNames of_this_machine();

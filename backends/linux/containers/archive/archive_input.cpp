@@ -17,7 +17,7 @@ constexpr std::size_t kEdgeBytes = 128;
 
 // Enables only the decompression filters that are built into libarchive. For any other filter,
 // libarchive would run an external program and report only a warning.
-void support_own_filters(::archive* reader) {
+void enable_builtin_filters(::archive* reader) {
   for (const auto support : {archive_read_support_filter_bzip2, archive_read_support_filter_xz,
                              archive_read_support_filter_lzma, archive_read_support_filter_lzip,
                              archive_read_support_filter_zstd, archive_read_support_filter_lz4,
@@ -30,24 +30,24 @@ void support_own_filters(::archive* reader) {
 }  // namespace
 
 ArchiveInput::ArchiveInput(bool may_be_compressed)
-    : buffer_(kInputBytes), others_(nullptr, archive_read_free) {
+    : buffer_(kInputBytes), library_reader_(nullptr, archive_read_free) {
   if (!may_be_compressed) return;
   gzip_ = gzdopen(STDIN_FILENO, "r");
   gzbuffer(gzip_, kInputBytes / 4);
-  others_.reset(archive_read_new());
-  support_own_filters(others_.get());
-  archive_read_support_format_raw(others_.get());
-  archive_read_support_format_empty(others_.get());
+  library_reader_.reset(archive_read_new());
+  enable_builtin_filters(library_reader_.get());
+  archive_read_support_format_raw(library_reader_.get());
+  archive_read_support_format_empty(library_reader_.get());
 }
 
 ArchiveInput::~ArchiveInput() {
-  others_.reset();
+  library_reader_.reset();
   if (gzip_ != nullptr) gzclose_r(gzip_);
 }
 
 std::string_view ArchiveInput::next() {
   if (ended_) return {};
-  const std::string_view part = others_ ? decompress() : read_stdin();
+  const std::string_view part = library_reader_ ? decompress() : read_stdin();
   ended_ = part.empty();
   if (const std::size_t last = part.find_last_not_of('\0'); last != std::string_view::npos)
     bytes_before_zeros_ = bytes_ + last + 1;
@@ -82,18 +82,18 @@ std::string_view ArchiveInput::decompress() {
       *data = part.data();
       return static_cast<la_ssize_t>(part.size());
     };
-    status = archive_read_open(others_.get(), this, nullptr, read, nullptr);
+    status = archive_read_open(library_reader_.get(), this, nullptr, read, nullptr);
     archive_entry* entry = nullptr;
-    if (status == ARCHIVE_OK) status = archive_read_next_header(others_.get(), &entry);
+    if (status == ARCHIVE_OK) status = archive_read_next_header(library_reader_.get(), &entry);
   }
   const void* data = nullptr;
   std::size_t size = 0;
   la_int64_t offset = 0;
   while (status == ARCHIVE_OK && size == 0)
-    status = archive_read_data_block(others_.get(), &data, &size, &offset);
+    status = archive_read_data_block(library_reader_.get(), &data, &size, &offset);
   if (status == ARCHIVE_OK) return {static_cast<const char*>(data), size};
   if (status != ARCHIVE_EOF && !failure_) {
-    const char* const why = archive_error_string(others_.get());
+    const char* const why = archive_error_string(library_reader_.get());
     failure_ = std::string("the archive is truncated or damaged: ") +
                (why != nullptr ? why : "it cannot be decompressed");
   }

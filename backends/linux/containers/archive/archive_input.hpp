@@ -46,7 +46,7 @@ class ArchiveInput {
 
   std::vector<char> buffer_;
   gzFile gzip_ = nullptr;  // Decompresses gzip, and passes any other input through unchanged.
-  LibraryReader others_;
+  LibraryReader library_reader_;
   bool begun_ = false;
   bool ended_ = false;
   std::optional<std::string> failure_;

@@ -22,7 +22,7 @@ constexpr std::uint64_t kNameFactor = 3;
 constexpr std::size_t kInlineLinkMax = 59;
 // The number of folders that an import needs besides the archive's own: the top folder of the
 // volume, and NAME and NAME/data for an import into one folder of the volume.
-constexpr std::uint64_t kFoldersAround = 3;
+constexpr std::uint64_t kExtraFolders = 3;
 // The survey collects at most about this many folder names, because no volume has more folders.
 constexpr std::size_t kSurveyedFoldersMax = 10'000;
 
@@ -45,8 +45,8 @@ class ArchiveSurvey {
   }
 
   [[nodiscard]] ArchiveContents contents(bool is_export) const {
-    const std::uint64_t counted = entries_ - std::min(entries_, kEntriesBesides);
-    return {.bytes = std::max(bytes_, counted * kBytesForAnEntry),
+    const std::uint64_t counted = entries_ - std::min(entries_, kExtraEntries);
+    return {.bytes = std::max(bytes_, counted * kBytesPerEntry),
             .is_export = is_export,
             .top = top_.value_or(""),
             .folders = folders_};
@@ -56,7 +56,7 @@ class ArchiveSurvey {
   void note_layout(const TreeEntry& entry) {
     if (!top_) top_ = entry.is_folder() ? entry.path : "";
     if (!path_below(entry.path, *top_)) top_ = "";
-    if (!belongs_in_folders(entry) || (folders_ && folders_->size() > kSurveyedFoldersMax))
+    if (!is_allowed_in_layout(entry) || (folders_ && folders_->size() > kSurveyedFoldersMax))
       folders_.reset();
     if (folders_ && !entry.path.empty())
       folders_->insert(entry.path.substr(0, entry.path.find('/')));
@@ -80,8 +80,8 @@ class ArchiveSurvey {
     }
   }
 
-  std::uint64_t bytes_ = kFoldersAround * kTreeBlockBytes;
-  std::uint64_t entries_ = kFoldersAround;
+  std::uint64_t bytes_ = kExtraFolders * kTreeBlockBytes;
+  std::uint64_t entries_ = kExtraFolders;
   // The hashes of the paths of the folders that have been counted.
   std::unordered_set<std::size_t> known_folders_;
   // The value for ArchiveContents::top. It is unset until the first entry has been read.
@@ -93,7 +93,7 @@ class ArchiveSurvey {
 
 Result<ArchiveContents> survey_archive() {
   // Any name in an ACL is accepted here, because only the agent knows which users it has.
-  TarReader reader(false, {.takes_any = true});
+  TarReader reader(false, {.accepts_unknown = true});
   limit_memory();
   ArchiveSurvey survey;
   for (;;) {

@@ -10,7 +10,7 @@ constexpr mode_t kSetIdBits = S_ISUID | S_ISGID;
 
 // Returns true if `path` is the marker `.meseta-adopt` or lies below it. If the marker were
 // unpacked, the agent would mistake the data for the data of another volume.
-bool is_adoption(std::string_view path) {
+bool is_adopt_marker(std::string_view path) {
   return path.substr(0, path.find('/')) == ".meseta-adopt";
 }
 
@@ -18,7 +18,7 @@ bool is_device(const TreeEntry& entry) { return S_ISCHR(entry.mode) || S_ISBLK(e
 
 // Returns true if `entry` fits the layout NAME/data/... of a volume with folders. NAME/draft and
 // NAME/copy exist while the files of an image are being copied (init/folder_copy.hpp).
-bool has_form_of_folders(const TreeEntry& entry) {
+bool matches_folder_layout(const TreeEntry& entry) {
   const std::vector<std::string> names = names_of_path(entry.path);
   if (names.size() <= 2 && !entry.is_folder()) return false;
   if (!names.empty() && names[0].starts_with('.')) return false;
@@ -34,37 +34,38 @@ bool is_lock_of_folder(const TreeEntry& entry) {
 
 // Returns true if the extended attribute is in a namespace that Linux supports. Other attributes,
 // such as `com.apple.quarantine`, cannot be stored and have no meaning on Linux.
-bool is_of_linux(std::string_view attribute) {
+bool is_linux_attribute(std::string_view attribute) {
   const std::string_view space = attribute.substr(0, attribute.find('.'));
   return space == "user" || space == "system" || space == "security" || space == "trusted";
 }
 
 }  // namespace
 
-bool belongs_in_folders(const TreeEntry& entry) {
-  return has_form_of_folders(entry) || is_lock_of_folder(entry);
+bool is_allowed_in_layout(const TreeEntry& entry) {
+  return matches_folder_layout(entry) || is_lock_of_folder(entry);
 }
 
-bool EntryRules::fit(TreeEntry& entry) const {
-  if (S_ISSOCK(entry.mode) || is_device(entry) || is_adoption(entry.path)) return false;
+bool EntryRules::sanitize(TreeEntry& entry) const {
+  if (S_ISSOCK(entry.mode) || is_device(entry) || is_adopt_marker(entry.path)) return false;
   if (is_move) return true;
   if (!entry.is_folder()) entry.mode &= ~kSetIdBits;
-  std::erase_if(entry.attributes, [](const auto& one) { return !is_owners_attribute(one.first); });
-  return !has_folders || has_form_of_folders(entry);
+  std::erase_if(entry.attributes,
+                [](const auto& one) { return !is_unprivileged_attribute(one.first); });
+  return !has_folders || matches_folder_layout(entry);
 }
 
 Result<bool> EntryRules::check(TreeEntry& entry) const {
-  if (S_ISSOCK(entry.mode) || is_adoption(entry.path)) return false;
+  if (S_ISSOCK(entry.mode) || is_adopt_marker(entry.path)) return false;
   if (is_device(entry)) return refuse_at(entry.path, "a device is not allowed");
   if (entry.path.empty() && !entry.is_folder()) return refuse_at(entry.path, "expected a folder");
   if (is_move) return true;
   if (has_folders && is_lock_of_folder(entry)) return false;
-  if (has_folders && !has_form_of_folders(entry)) {
+  if (has_folders && !matches_folder_layout(entry)) {
     return refuse_at(entry.path,
                      "the volume has folders; expected only NAME/data/..., where NAME and data are "
                      "folders and NAME does not begin with a dot");
   }
-  if (is_agents(entry.path)) {
+  if (is_agent_owned(entry.path)) {
     entry.mode = S_IFDIR | 0755;
     entry.uid = geteuid();
     entry.gid = getegid();
@@ -72,15 +73,15 @@ Result<bool> EntryRules::check(TreeEntry& entry) const {
   }
   if (!entry.is_folder() && (entry.mode & kSetIdBits) != 0)
     return refuse_at(entry.path, "a setuid or setgid file is not allowed");
-  std::erase_if(entry.attributes, [](const auto& one) { return !is_of_linux(one.first); });
+  std::erase_if(entry.attributes, [](const auto& one) { return !is_linux_attribute(one.first); });
   for (const auto& [name, value] : entry.attributes) {
-    if (!is_owners_attribute(name))
+    if (!is_unprivileged_attribute(name))
       return refuse_at(entry.path, "the attribute " + name + " is not allowed");
   }
   return true;
 }
 
-bool EntryRules::is_agents(std::string_view path) const {
+bool EntryRules::is_agent_owned(std::string_view path) const {
   return !is_move && has_folders && path.find('/') == std::string_view::npos;
 }
 

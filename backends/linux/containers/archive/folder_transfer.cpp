@@ -31,9 +31,9 @@ Result<void> make_empty(int top) {
   };
   for_each_entry(".", [&](const std::string& path) {
     struct stat found {};
-    const bool stays = is_disk && path.substr(2) == kLostAndFoundName &&
-                       lstat(path.c_str(), &found) == 0 && S_ISDIR(found.st_mode);
-    stays ? for_each_entry(path, remove) : remove(path);
+    const bool is_kept = is_disk && path.substr(2) == kLostAndFoundName &&
+                         lstat(path.c_str(), &found) == 0 && S_ISDIR(found.st_mode);
+    is_kept ? for_each_entry(path, remove) : remove(path);
   });
   return emptied;
 }
@@ -51,7 +51,7 @@ Result<void> verify(int top, const EntryRules& rules, const std::string& seal) {
     digest.add(entry);
     return add_data_to(digest, data);
   };
-  TRY(read_tree(top, {.rules = rules, .from_disk = true, .found = found}));
+  TRY(read_tree(top, {.rules = rules, .from_disk = true, .on_entry = found}));
   if (digest.matches(seal, geteuid() == 0)) return {};
   return refuse("verification failed: the data on the disk differs from what the sender read");
 }
@@ -63,7 +63,7 @@ Result<void> copy_other_folders(const Descriptor kept, const std::string& replac
   const auto found = [&](const TreeEntry& entry, const FileData& data) {
     return path_below(entry.path, replaced) ? Result<void>() : writer.add(entry, data.read);
   };
-  TRY(read_tree(kept.get(), {.rules = {.is_move = true}, .found = found}));
+  TRY(read_tree(kept.get(), {.rules = {.is_move = true}, .on_entry = found}));
   return writer.finish();
 }
 
@@ -103,7 +103,7 @@ Result<void> FolderTransfer::pack() const {
       return writer.write(part);
     });
   };
-  TRY(read_tree(top.get(), {.rules = rules, .is_live = is_live, .found = found}));
+  TRY(read_tree(top.get(), {.rules = rules, .is_live = is_live, .on_entry = found}));
   return writer.finish(rules.is_move ? digest.seal() : "");
 }
 
@@ -132,7 +132,7 @@ Result<void> FolderTransfer::unpack() const {
     return *wanted ? writer.add(std::move(entry), read) : writer.skip(entry, read);
   };
   // Add the top folder explicitly, because the archive need not have an entry for it.
-  if (rules.is_agents(""))
+  if (rules.is_agent_owned(""))
     TRY(add({.mode = S_IFDIR, .modified = {0, UTIME_OMIT}, .accessed = {0, UTIME_OMIT}}));
   bool has_part = false;
   for (;;) {

@@ -12,7 +12,7 @@ namespace meseta {
 struct FolderTransfer {
   std::string folder;
   EntryRules rules;
-  // True if a task may change the folder while it is packed. See TreeReading::is_live.
+  // True if a task may change the folder while it is packed. See TreeReadOptions::is_live.
   bool is_live = false;
   // The most disk space that the unpacked files may take, or 0 for no limit. See TreeWriter.
   std::uint64_t bytes_max = 0;

@@ -17,7 +17,7 @@ namespace {
 constexpr std::uint64_t kEndMarkBytes = 1'024;
 constexpr std::uint64_t kPaddingBytesMax = 64U << 20U;
 
-Result<std::string> inner_path(std::string_view given) {
+Result<std::string> normalize_entry_path(std::string_view given) {
   if (given.starts_with('/')) return refuse("an absolute path is not allowed");
   const std::vector<std::string> names = names_of_path(given);
   if (names.size() > kTreeDepthMax)
@@ -45,7 +45,7 @@ std::string attribute_name_of(std::string name) {
 
 Result<void> add_link(archive_entry* from, TreeEntry& to) {
   if (const char* const first = archive_entry_hardlink(from)) {
-    const auto target = inner_path(first);
+    const auto target = normalize_entry_path(first);
     if (!target)
       return refuse_at(to.path,
                        std::string("hard link to '") + first + "': " + target.error().message);
@@ -60,7 +60,7 @@ Result<void> add_link(archive_entry* from, TreeEntry& to) {
 Result<TreeEntry> entry_from(archive_entry* from, const KnownNames& names) {
   const char* const given = archive_entry_pathname(from);
   if (given == nullptr) return refuse("the archive is damaged: an entry has no name");
-  auto path = inner_path(given);
+  auto path = normalize_entry_path(given);
   if (!path) return refuse_at(given, path.error().message);
   const auto uid = static_cast<std::uint64_t>(archive_entry_uid(from));
   const auto gid = static_cast<std::uint64_t>(archive_entry_gid(from));
@@ -111,12 +111,12 @@ Result<std::optional<TreeEntry>> TarReader::next() {
   };
   if (!std::exchange(opened_, true) &&
       archive_read_open(reader_.get(), &input_, nullptr, read, nullptr) != ARCHIVE_OK)
-    return broken();
+    return read_error();
   archive_entry* found = nullptr;
   const int status = archive_read_next_header(reader_.get(), &found);
   if (status == ARCHIVE_EOF) return std::nullopt;
   if (status != ARCHIVE_OK && !(status == ARCHIVE_WARN && warns_of_charset(reader_.get())))
-    return broken();
+    return read_error();
   auto entry = entry_from(found, names_);
   TRY(entry);
   last_path_ = entry->path;
@@ -130,7 +130,7 @@ Result<void> TarReader::read_data(const FileData::Take& take) {
     la_int64_t offset = 0;
     const int status = archive_read_data_block(reader_.get(), &data, &size, &offset);
     if (status == ARCHIVE_EOF) return {};
-    if (status != ARCHIVE_OK || offset < 0) return broken();
+    if (status != ARCHIVE_OK || offset < 0) return read_error();
     if (size > 0)
       TRY(take(static_cast<std::uint64_t>(offset), {static_cast<const char*>(data), size}));
   }
@@ -164,7 +164,7 @@ bool TarReader::is_export() const {
   return input_.head().starts_with(std::string(kPaxHeaderName) + '\0');
 }
 
-tl::unexpected<Refusal> TarReader::broken() const {
+tl::unexpected<Refusal> TarReader::read_error() const {
   if (input_.failure()) return refuse(*input_.failure());
   if (input_.bytes() == 0) return refuse("the archive is empty");
   if (!last_path_ && input_.head().starts_with("PK\3\4"))

@@ -50,11 +50,11 @@ void TreeDigest::add(const TreeEntry& entry) {
   common_.fold(entry.size);
   // The time is clamped, because some file systems store only times from 0 to INT32_MAX.
   common_.fold(static_cast<std::uint64_t>(std::clamp<time_t>(entry.modified.tv_sec, 0, INT32_MAX)));
-  of_root_.fold(entry.uid);
-  of_root_.fold(entry.gid);
+  root_only_.fold(entry.uid);
+  root_only_.fold(entry.gid);
   for (const auto& [name, value] : entry.attributes) {
     if (name == "security.selinux") continue;
-    Digest& digest = is_owners_attribute(name) ? common_ : of_root_;
+    Digest& digest = is_unprivileged_attribute(name) ? common_ : root_only_;
     fold_text(digest, name);
     fold_text(digest, value);
   }
@@ -70,7 +70,7 @@ void TreeDigest::add(std::uint64_t offset, std::string_view data) {
 }
 
 std::string TreeDigest::seal() const {
-  return std::string(kSealStart) + common_.hex() + " " + of_root_.hex() + "\n";
+  return std::string(kSealStart) + common_.hex() + " " + root_only_.hex() + "\n";
 }
 
 bool TreeDigest::matches(std::string_view seal, bool as_root) const {

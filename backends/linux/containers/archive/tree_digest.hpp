@@ -33,7 +33,7 @@ class TreeDigest {
 
  private:
   Digest common_;
-  Digest of_root_;
+  Digest root_only_;
 };
 
 }  // namespace meseta

@@ -38,7 +38,7 @@ bool is_access_list(std::string_view attribute) {
   return attribute == kAccessListName || attribute == kDefaultListName;
 }
 
-bool is_owners_attribute(std::string_view attribute) {
+bool is_unprivileged_attribute(std::string_view attribute) {
   return attribute.starts_with("user.") || is_access_list(attribute);
 }
 

@@ -19,10 +19,10 @@ namespace meseta {
 // The maximum depth of folders. It is limited because each level keeps a descriptor open.
 inline constexpr std::size_t kTreeDepthMax = 2'048;
 inline constexpr std::uint64_t kTreeBlockBytes = 4'096;
-// An import may have one entry per kBytesForAnEntry bytes of the volume's size, plus
-// kEntriesBesides entries.
-inline constexpr std::uint64_t kBytesForAnEntry = 1'024;
-inline constexpr std::uint64_t kEntriesBesides = 1'000;
+// An import may have one entry per kBytesPerEntry bytes of the volume's size, plus
+// kExtraEntries entries.
+inline constexpr std::uint64_t kBytesPerEntry = 1'024;
+inline constexpr std::uint64_t kExtraEntries = 1'000;
 inline constexpr const char* kAccessListName = "system.posix_acl_access";
 inline constexpr const char* kDefaultListName = "system.posix_acl_default";
 // The name of the folder that fsck(8) needs in the top folder of a file system.
@@ -59,7 +59,7 @@ struct TreeEntry {
 
 [[nodiscard]] bool is_access_list(std::string_view attribute);
 // Returns true if the owner of a file can set this extended attribute without privileges.
-[[nodiscard]] bool is_owners_attribute(std::string_view attribute);
+[[nodiscard]] bool is_unprivileged_attribute(std::string_view attribute);
 
 // These two functions return an error that names the entry at `path`, as one printable line.
 [[nodiscard]] tl::unexpected<Refusal> refuse_at(std::string_view path, std::string_view why);

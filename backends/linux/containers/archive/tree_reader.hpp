@@ -32,7 +32,7 @@ struct FileData {
   std::function<Result<void>(const Take&)> read = [](const Take&) { return Result<void>(); };
 };
 
-struct TreeReading {
+struct TreeReadOptions {
   EntryRules rules;
   // True if a task may change the tree while it is read. An entry that disappears is then left out,
   // and a file is truncated or padded with zeros to the size that it had when it was opened. If
@@ -40,9 +40,9 @@ struct TreeReading {
   bool is_live = false;
   // If true, data that have been synced are read from the disk instead of the page cache.
   bool from_disk = false;
-  std::function<Result<void>(const TreeEntry&, const FileData&)> found;
+  std::function<Result<void>(const TreeEntry&, const FileData&)> on_entry;
 };
 
-[[nodiscard]] Result<void> read_tree(int top, const TreeReading& reading);
+[[nodiscard]] Result<void> read_tree(int top, const TreeReadOptions& reading);
 
 }  // namespace meseta

@@ -30,22 +30,24 @@ std::uint64_t bytes_on_disk(const struct stat& about) {
 
 // Returns true if a failure to set `attribute` is ignored. SELinux labels are decided by this
 // machine's policy, and only root can set privileged attributes.
-bool may_lack(const std::string& attribute) {
-  return attribute == "security.selinux" || (!runs_as_root() && !is_owners_attribute(attribute));
+bool is_optional_attribute(const std::string& attribute) {
+  return attribute == "security.selinux" ||
+         (!runs_as_root() && !is_unprivileged_attribute(attribute));
 }
 
 bool set_attributes(int file, const TreeEntry& entry, bool access_lists) {
   return std::ranges::all_of(entry.attributes, [&](const auto& one) {
     const auto& [name, value] = one;
     return is_access_list(name) != access_lists ||
-           fsetxattr(file, name.c_str(), value.data(), value.size(), 0) == 0 || may_lack(name);
+           fsetxattr(file, name.c_str(), value.data(), value.size(), 0) == 0 ||
+           is_optional_attribute(name);
   });
 }
 
 // Sets the owner, attributes, mode, ACLs and times of `file`. The order matters: changing the owner
 // clears setuid bits and capabilities, and changing the mode changes the ACL. Returns a description
 // of the step that failed, or null on success.
-const char* set_all_of(int file, const TreeEntry& entry) {
+const char* set_metadata(int file, const TreeEntry& entry) {
   if (runs_as_root() && fchown(file, entry.uid, entry.gid) != 0) return "set its owner";
   if (!set_attributes(file, entry, false)) return "set its attributes";
   if (fchmod(file, entry.mode & 07777U) != 0) return "set its mode";
@@ -62,13 +64,13 @@ Result<void> TreeWriter::add(TreeEntry entry, const ReadData& read) {
   path_ = entry.path;
   std::vector<std::string> names = names_of_path(entry.path);
   if (entry.is_folder()) {
-    TRY(go_to(names, true));
+    TRY(change_folder(names, true));
     return add_folder(std::move(entry));
   }
   const std::string name = std::move(names.back());
   names.pop_back();
-  TRY(go_to(names, false));
-  TRY(count(0, 1));
+  TRY(change_folder(names, false));
+  TRY(add_usage(0, 1));
   if (entry.is_hard_link) return add_hard_link(name.c_str(), entry, read);
   if (S_ISREG(entry.mode)) return add_file(name.c_str(), entry, read);
   if (S_ISLNK(entry.mode)) return add_symbolic_link(name.c_str(), entry);
@@ -78,8 +80,8 @@ Result<void> TreeWriter::add(TreeEntry entry, const ReadData& read) {
 
 Result<void> TreeWriter::skip(const TreeEntry& entry, const ReadData& read) {
   path_ = entry.path;
-  TRY(count(0, 1));
-  return read([&](std::uint64_t, std::string_view part) { return count(part.size(), 0); });
+  TRY(add_usage(0, 1));
+  return read([&](std::uint64_t, std::string_view part) { return add_usage(part.size(), 0); });
 }
 
 Result<void> TreeWriter::finish() {
@@ -89,7 +91,7 @@ Result<void> TreeWriter::finish() {
   return {};
 }
 
-Result<void> TreeWriter::go_to(const std::vector<std::string>& names, bool replaces_last) {
+Result<void> TreeWriter::change_folder(const std::vector<std::string>& names, bool replaces_last) {
   std::size_t same = 0;
   while (same < names.size() && same + 1 < levels_.size() && levels_[same + 1].name == names[same])
     ++same;
@@ -98,18 +100,20 @@ Result<void> TreeWriter::go_to(const std::vector<std::string>& names, bool repla
     const char* const name = names[same].c_str();
     const bool is_entry = replaces_last && same + 1 == names.size();
     struct stat about {};
-    bool is_new = mkdirat(here(), name, 0700) == 0;
-    if (!is_new && (errno != EEXIST || fstatat(here(), name, &about, AT_SYMLINK_NOFOLLOW) != 0))
+    bool is_new = mkdirat(current_folder(), name, 0700) == 0;
+    if (!is_new &&
+        (errno != EEXIST || fstatat(current_folder(), name, &about, AT_SYMLINK_NOFOLLOW) != 0))
       return refuse_by_errno(path_, "create a folder");
     if (!is_new && !S_ISDIR(about.st_mode)) {
       if (!is_entry) return refuse_at(path_, "its path leads through a link or a file");
-      is_new = unlinkat(here(), name, 0) == 0 && mkdirat(here(), name, 0700) == 0;
+      is_new =
+          unlinkat(current_folder(), name, 0) == 0 && mkdirat(current_folder(), name, 0700) == 0;
       if (!is_new) return refuse_by_errno(path_, "create a folder");
     }
-    if (!is_new && !runs_as_root()) fchmodat(here(), name, about.st_mode | S_IRWXU, 0);
-    TRY(enter(here(), names[same], is_new));
+    if (!is_new && !runs_as_root()) fchmodat(current_folder(), name, about.st_mode | S_IRWXU, 0);
+    TRY(enter(current_folder(), names[same], is_new));
     if (!is_new) levels_.back().wanted.mode = about.st_mode;
-    if (is_new && !is_entry) TRY(count(0, 1));
+    if (is_new && !is_entry) TRY(add_usage(0, 1));
   }
   return {};
 }
@@ -146,28 +150,29 @@ Result<void> TreeWriter::enter(int above, const std::string& name, bool is_new) 
 
 Result<void> TreeWriter::leave() {
   const Level& level = levels_.back();
-  if (const char* const failed = set_all_of(here(), level.wanted)) {
+  if (const char* const failed = set_metadata(current_folder(), level.wanted)) {
     const int error = errno;
-    const std::string path = path_here();
+    const std::string path = current_path();
     errno = error;
     return refuse_by_errno(path, failed);
   }
   struct stat about {};
-  if (bytes_max_ > 0 && fstat(here(), &about) == 0 && bytes_on_disk(about) > level.bytes)
-    TRY(count(bytes_on_disk(about) - level.bytes, 0));
+  if (bytes_max_ > 0 && fstat(current_folder(), &about) == 0 && bytes_on_disk(about) > level.bytes)
+    TRY(add_usage(bytes_on_disk(about) - level.bytes, 0));
   levels_.pop_back();
   return {};
 }
 
 Result<void> TreeWriter::add_folder(TreeEntry entry) {
-  TRY(count(0, 1));
-  const auto earlier = attributes_of(here());
+  TRY(add_usage(0, 1));
+  const auto earlier = attributes_of(current_folder());
   if (!earlier) return refuse_by_errno(path_, "read its attributes");
   for (const auto& [name, value] : *earlier) {
-    if (is_owners_attribute(name) && fremovexattr(here(), name.c_str()) != 0)
+    if (is_unprivileged_attribute(name) && fremovexattr(current_folder(), name.c_str()) != 0)
       return refuse_by_errno(path_, "set its attributes");
   }
-  if (!set_attributes(here(), entry, false)) return refuse_by_errno(path_, "set its attributes");
+  if (!set_attributes(current_folder(), entry, false))
+    return refuse_by_errno(path_, "set its attributes");
   std::erase_if(entry.attributes, [](const auto& one) { return !is_access_list(one.first); });
   std::string().swap(entry.path);
   levels_.back().wanted = std::move(entry);
@@ -177,14 +182,14 @@ Result<void> TreeWriter::add_folder(TreeEntry entry) {
 Result<void> TreeWriter::add_file(const char* name, const TreeEntry& entry, const ReadData& read) {
   Descriptor file;
   const auto create = [&] {
-    file =
-        open_within(here(), name, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW, kInMountWithoutLinks);
+    file = open_within(current_folder(), name, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW,
+                       kInMountWithoutLinks);
     return file.get() >= 0;
   };
-  if (!make(name, create)) return refuse_by_errno(path_, "create the file");
+  if (!create_or_replace(name, create)) return refuse_by_errno(path_, "create the file");
   const std::uint64_t before = bytes_;
   TRY(fill(file.get(), entry, read));
-  if (const char* const failed = set_all_of(file.get(), entry))
+  if (const char* const failed = set_metadata(file.get(), entry))
     return refuse_by_errno(path_, failed);
   if (::close(file.release()) != 0) return refuse_by_errno(path_, "write it");
   return entry.attributes.empty() ? Result<void>() : count_blocks_of(name, bytes_ - before);
@@ -205,43 +210,47 @@ Result<void> TreeWriter::add_hard_link(const char* name, const TreeEntry& entry,
     return refuse_at(
         path_, "hard link to '" + entry.target + "', which is not an earlier file in the archive");
   }
-  if (!make(name, [&] { return linkat(above.get(), first, here(), name, 0) == 0; }))
+  if (!create_or_replace(
+          name, [&] { return linkat(above.get(), first, current_folder(), name, 0) == 0; }))
     return refuse_by_errno(path_, "create the hard link");
   if (entry.size == 0 || !S_ISREG(about.st_mode)) return {};
   // In a cpio archive, the data of a file with several hard links are stored with the last link.
-  if (!runs_as_root()) fchmodat(here(), name, S_IRUSR | S_IWUSR, 0);
+  if (!runs_as_root()) fchmodat(current_folder(), name, S_IRUSR | S_IWUSR, 0);
   const Descriptor file =
-      open_within(here(), name, O_WRONLY | O_TRUNC | O_NOFOLLOW, kInMountWithoutLinks);
+      open_within(current_folder(), name, O_WRONLY | O_TRUNC | O_NOFOLLOW, kInMountWithoutLinks);
   if (file.get() < 0) return refuse_by_errno(path_, "write it");
   TRY(fill(file.get(), entry, read));
-  const char* const failed = set_all_of(file.get(), entry);
+  const char* const failed = set_metadata(file.get(), entry);
   return failed == nullptr ? Result<void>() : refuse_by_errno(path_, failed);
 }
 
 Result<void> TreeWriter::add_symbolic_link(const char* name, const TreeEntry& entry) {
-  if (!make(name, [&] { return symlinkat(entry.target.c_str(), here(), name) == 0; }))
+  if (!create_or_replace(
+          name, [&] { return symlinkat(entry.target.c_str(), current_folder(), name) == 0; }))
     return refuse_by_errno(path_, "create the link");
-  if (runs_as_root() && fchownat(here(), name, entry.uid, entry.gid, AT_SYMLINK_NOFOLLOW) != 0)
+  if (runs_as_root() &&
+      fchownat(current_folder(), name, entry.uid, entry.gid, AT_SYMLINK_NOFOLLOW) != 0)
     return refuse_by_errno(path_, "set its owner");
   for (const auto& [key, value] : entry.attributes) {
     // Linux supports neither `user.*` attributes nor ACLs on a symbolic link.
-    if (is_owners_attribute(key)) continue;
-    if ((fchdir(here()) != 0 || lsetxattr(name, key.c_str(), value.data(), value.size(), 0) != 0) &&
-        !may_lack(key))
+    if (is_unprivileged_attribute(key)) continue;
+    if ((fchdir(current_folder()) != 0 ||
+         lsetxattr(name, key.c_str(), value.data(), value.size(), 0) != 0) &&
+        !is_optional_attribute(key))
       return refuse_by_errno(path_, "set its attributes");
   }
   const std::array<timespec, 2> times{entry.accessed, entry.modified};
-  if (utimensat(here(), name, times.data(), AT_SYMLINK_NOFOLLOW) != 0)
+  if (utimensat(current_folder(), name, times.data(), AT_SYMLINK_NOFOLLOW) != 0)
     return refuse_by_errno(path_, "set its times");
   return count_blocks_of(name, 0);
 }
 
 Result<void> TreeWriter::add_pipe(const char* name, const TreeEntry& entry) {
-  if (!make(name, [&] { return mkfifoat(here(), name, 0600) == 0; }))
+  if (!create_or_replace(name, [&] { return mkfifoat(current_folder(), name, 0600) == 0; }))
     return refuse_by_errno(path_, "create the pipe");
   const Descriptor pipe =
-      open_within(here(), name, O_RDONLY | O_NONBLOCK | O_NOFOLLOW, kInMountWithoutLinks);
-  const char* const failed = pipe.get() < 0 ? "open it" : set_all_of(pipe.get(), entry);
+      open_within(current_folder(), name, O_RDONLY | O_NONBLOCK | O_NOFOLLOW, kInMountWithoutLinks);
+  const char* const failed = pipe.get() < 0 ? "open it" : set_metadata(pipe.get(), entry);
   return failed == nullptr ? count_blocks_of(name, 0) : refuse_by_errno(path_, failed);
 }
 
@@ -251,7 +260,7 @@ Result<void> TreeWriter::fill(int file, const TreeEntry& entry, const ReadData& 
   const auto take = [&](std::uint64_t offset, std::string_view part) -> Result<void> {
     if (offset < end || offset + part.size() > entry.size)
       return refuse_at(path_, "the archive is damaged: the sparse file map is invalid");
-    TRY(count(bytes_added_to_file(end, offset, part.size()), 0));
+    TRY(add_usage(bytes_added_to_file(end, offset, part.size()), 0));
     for (end = offset; !part.empty();) {
       const ssize_t size = pwrite(file, part.data(), part.size(), static_cast<off_t>(end));
       if (size < 0) return refuse_by_errno(path_, "write it");
@@ -271,13 +280,15 @@ Result<void> TreeWriter::fill(int file, const TreeEntry& entry, const ReadData& 
   return {};
 }
 
-bool TreeWriter::make(const char* name, const std::function<bool()>& create) const {
+bool TreeWriter::create_or_replace(const char* name, const std::function<bool()>& create) const {
   if (create()) return true;
   if (errno != EEXIST) return false;
-  return (unlinkat(here(), name, 0) == 0 || unlinkat(here(), name, AT_REMOVEDIR) == 0) && create();
+  return (unlinkat(current_folder(), name, 0) == 0 ||
+          unlinkat(current_folder(), name, AT_REMOVEDIR) == 0) &&
+         create();
 }
 
-Result<void> TreeWriter::count(std::uint64_t bytes, std::uint64_t entries) {
+Result<void> TreeWriter::add_usage(std::uint64_t bytes, std::uint64_t entries) {
   bytes_ += bytes;
   entries_ += entries;
   if (bytes_max_ == 0) return {};
@@ -285,7 +296,7 @@ Result<void> TreeWriter::count(std::uint64_t bytes, std::uint64_t entries) {
     return refuse_at(path_, "the archive needs more than the " + std::to_string(bytes_max_) +
                                 " bytes of the volume");
   }
-  const std::uint64_t entries_max = bytes_max_ / kBytesForAnEntry + kEntriesBesides;
+  const std::uint64_t entries_max = bytes_max_ / kBytesPerEntry + kExtraEntries;
   if (entries_ <= entries_max) return {};
   return refuse_at(path_, "the archive has more than " + std::to_string(entries_max) +
                               " entries, the limit for a volume of this size");
@@ -295,11 +306,12 @@ Result<void> TreeWriter::count(std::uint64_t bytes, std::uint64_t entries) {
 // measured, because the file system decides whether attributes and long link targets take blocks.
 Result<void> TreeWriter::count_blocks_of(const char* name, std::uint64_t counted) {
   struct stat about {};
-  if (bytes_max_ == 0 || fstatat(here(), name, &about, AT_SYMLINK_NOFOLLOW) != 0) return {};
-  return count(std::max(bytes_on_disk(about), counted) - counted, 0);
+  if (bytes_max_ == 0 || fstatat(current_folder(), name, &about, AT_SYMLINK_NOFOLLOW) != 0)
+    return {};
+  return add_usage(std::max(bytes_on_disk(about), counted) - counted, 0);
 }
 
-std::string TreeWriter::path_here() const {
+std::string TreeWriter::current_path() const {
   std::string path;
   for (std::size_t i = 1; i < levels_.size(); ++i) path += (i > 1 ? "/" : "") + levels_[i].name;
   return path;

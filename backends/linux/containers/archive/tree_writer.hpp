@@ -48,7 +48,8 @@ class TreeWriter {
     std::uint64_t bytes = 0;  // The disk space of the folder itself that has been counted so far.
   };
 
-  [[nodiscard]] Result<void> go_to(const std::vector<std::string>& names, bool replaces_last);
+  [[nodiscard]] Result<void> change_folder(const std::vector<std::string>& names,
+                                           bool replaces_last);
   [[nodiscard]] Result<void> enter(int above, const std::string& name, bool is_new);
   [[nodiscard]] Result<void> leave();
   [[nodiscard]] Result<void> add_folder(TreeEntry entry);
@@ -59,11 +60,11 @@ class TreeWriter {
   [[nodiscard]] Result<void> add_symbolic_link(const char* name, const TreeEntry& entry);
   [[nodiscard]] Result<void> add_pipe(const char* name, const TreeEntry& entry);
   [[nodiscard]] Result<void> fill(int file, const TreeEntry& entry, const ReadData& read);
-  [[nodiscard]] bool make(const char* name, const std::function<bool()>& create) const;
-  [[nodiscard]] Result<void> count(std::uint64_t bytes, std::uint64_t entries);
+  [[nodiscard]] bool create_or_replace(const char* name, const std::function<bool()>& create) const;
+  [[nodiscard]] Result<void> add_usage(std::uint64_t bytes, std::uint64_t entries);
   [[nodiscard]] Result<void> count_blocks_of(const char* name, std::uint64_t counted);
-  [[nodiscard]] std::string path_here() const;
-  [[nodiscard]] int here() const { return levels_.back().folder.get(); }
+  [[nodiscard]] std::string current_path() const;
+  [[nodiscard]] int current_folder() const { return levels_.back().folder.get(); }
 
   std::uint64_t bytes_max_;
   std::uint64_t bytes_ = 0;

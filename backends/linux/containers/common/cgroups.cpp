@@ -91,75 +91,78 @@ Cgroups::Cgroups(std::string_view mountinfo, std::string root, CgroupHome home)
     const std::vector<std::string> type = words_of(std::string_view(line).substr(dash + 3), ' ');
     if (place.size() < 5 || type.size() < 3) continue;
     const Mount mount{place[4], place[3] == "/" ? "" : place[3]};
-    if (type[0] == "cgroup2" && second_.folder.empty()) second_ = mount;
+    if (type[0] == "cgroup2" && v2_mount_.folder.empty()) v2_mount_ = mount;
     if (type[0] != "cgroup") continue;
-    for (const std::string& option : words_of(type[2], ',')) first_.emplace(option, mount);
+    for (const std::string& option : words_of(type[2], ',')) v1_mounts_.emplace(option, mount);
   }
 }
 
 std::string Cgroups::folder_of(const std::string& controller, const std::string& path) const {
-  const auto first = first_.find(controller);
-  const Mount& mount = first == first_.end() ? second_ : first->second;
+  const auto first = v1_mounts_.find(controller);
+  const Mount& mount = first == v1_mounts_.end() ? v2_mount_ : first->second;
   if (mount.folder.empty() || path.starts_with("/..") || !(path + "/").starts_with(mount.top + "/"))
     return {};
   return mount.folder + path.substr(mount.top.size());
 }
 
 Result<Cgroups::Controller> Cgroups::enable(const std::string& controller) const {
-  const auto mount = first_.find(controller);
-  if (mount == first_.end()) return enable_second(controller);
+  const auto mount = v1_mounts_.find(controller);
+  if (mount == v1_mounts_.end()) return enable_v2(controller);
   std::string home = folder_of(controller, home_.path);
   // systemd does not manage all hierarchies, so the home cgroup may not exist in this hierarchy.
   if (access(home.c_str(), F_OK) != 0) home = mount->second.folder;
   const std::string folder = home + "/" + root_;
   if (!make_folder(folder)) return refuse(folder + ": " + strerror(errno));
-  Controller made{folder, 1, mount->second.folder};
+  Controller v1_controller{folder, 1, mount->second.folder};
   // Another program can remove the folder while no container has a cgroup in it.
-  made.renew = [folder] { make_folder(folder); };
-  return made;
+  v1_controller.recreate = [folder] { make_folder(folder); };
+  return v1_controller;
 }
 
-Result<Cgroups::Controller> Cgroups::enable_second(const std::string& controller) const {
-  if (second_.folder.empty()) return refuse("cgroup controller " + controller + " is not mounted");
+Result<Cgroups::Controller> Cgroups::enable_v2(const std::string& controller) const {
+  if (v2_mount_.folder.empty())
+    return refuse("cgroup controller " + controller + " is not mounted");
   std::string home = folder_of(controller, home_.path);
-  if (home.empty()) home = second_.folder;
-  Controller made{home_.start_scope ? home : home + "/" + root_, 2, second_.folder};
+  if (home.empty()) home = v2_mount_.folder;
+  Controller v2_controller{home_.start_scope ? home : home + "/" + root_, 2, v2_mount_.folder};
   if (home_.start_scope) {
     TRY(home_.start_scope());
-  } else if (!make_folder(made.folder)) {
-    return refuse(made.folder + ": " + strerror(errno));
+  } else if (!make_folder(v2_controller.folder)) {
+    return refuse(v2_controller.folder + ": " + strerror(errno));
   }
-  // `renew` ignores errors. If the folder cannot be created again, the container's meseta-init
+  // `recreate` ignores errors. If the folder cannot be created again, the container's meseta-init
   // fails later with a message that names the folder.
-  made.renew = [*this, controller] { static_cast<void>(enable(controller)); };
+  v2_controller.recreate = [*this, controller] { static_cast<void>(enable(controller)); };
   // In cgroups version 2, every cgroup has these features, so there is no controller to enable.
-  if (controller == "freezer" || controller == "devices" || controller == "perf_event") return made;
+  if (controller == "freezer" || controller == "devices" || controller == "perf_event")
+    return v2_controller;
   if (!lists_controller(home + "/cgroup.controllers", controller)) {
     return refuse(home + " has no cgroup controller " + controller +
                   "; the kernel lacks it, or it is not delegated");
   }
-  for (const std::string& above : {home, made.folder}) {
+  for (const std::string& above : {home, v2_controller.folder}) {
     TRY(enable_in_children(above, controller));
   }
-  return made;
+  return v2_controller;
 }
 
 // A line of `memberships` looks like `4:memory:/docker/1f2e` with cgroups version 1, and like
 // `0::/docker/1f2e` with version 2.
-std::optional<Cgroups::Place> Cgroups::find(const std::string& controller,
-                                            std::string_view memberships) const {
-  const auto first = first_.find(controller);
-  const bool second = first == first_.end();
-  const std::string& mount = (second ? second_ : first->second).folder;
+std::optional<Cgroups::Membership> Cgroups::find(const std::string& controller,
+                                                 std::string_view memberships) const {
+  const auto first = v1_mounts_.find(controller);
+  const bool second = first == v1_mounts_.end();
+  const std::string& mount = (second ? v2_mount_ : first->second).folder;
   for (const std::string& line : words_of(memberships, '\n')) {
     const std::size_t names = std::min(line.find(':'), line.size() - 1) + 1;
     const std::size_t path = line.find(':', names);
     if (path == std::string::npos || mount.empty()) continue;
-    const auto its = words_of(std::string_view(line).substr(names, path - names), ',');
-    if (second ? !its.empty() : std::find(its.begin(), its.end(), controller) == its.end())
+    const auto controllers = words_of(std::string_view(line).substr(names, path - names), ',');
+    if (second ? !controllers.empty()
+               : std::find(controllers.begin(), controllers.end(), controller) == controllers.end())
       continue;
     const std::string folder = mount + line.substr(path + 1);
-    return Place{{folder.substr(0, folder.rfind('/')), second ? 2 : 1}, folder};
+    return Membership{{folder.substr(0, folder.rfind('/')), second ? 2 : 1}, folder};
   }
   return std::nullopt;
 }
@@ -185,7 +188,8 @@ void Cgroups::write(const std::string& path, const std::string& value) {
   std::ofstream(path) << value << std::flush;
 }
 
-int Cgroups::event(const std::string& folder, const std::string& file, const std::string& which) {
+int Cgroups::open_eventfd(const std::string& folder, const std::string& file,
+                          const std::string& which) {
   const int source = open((folder + "/" + file).c_str(), O_RDONLY | O_CLOEXEC);
   const int counter = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
   std::ofstream control(folder + "/cgroup.event_control");
@@ -198,7 +202,7 @@ int Cgroups::event(const std::string& folder, const std::string& file, const std
 
 ContainerPlan::Cgroup& cgroup_in(const Cgroups::Controller& controller,
                                  const std::string& container, ContainerPlan& plan) {
-  if (controller.renew) controller.renew();
+  if (controller.recreate) controller.recreate();
   const std::string folder = controller.folder + "/" + container;
   const auto there = std::find_if(plan.cgroups.begin(), plan.cgroups.end(),
                                   [&](const auto& cgroup) { return cgroup.folder == folder; });

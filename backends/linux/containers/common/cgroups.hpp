@@ -29,7 +29,7 @@ class Cgroups {
     // searched for only in `folder`.
     std::string hierarchy;
     // Creates `folder` again. This function is set only if the folder can disappear.
-    std::function<void()> renew;
+    std::function<void()> recreate;
   };
 
   // Finds the cgroup mounts in `mountinfo`, which is the text of /proc/self/mountinfo.
@@ -39,14 +39,15 @@ class Cgroups {
   // Returns an error if there is no such controller, or if the kernel refuses.
   [[nodiscard]] Result<Controller> enable(const std::string& controller) const;
 
-  // Place is the cgroup of a process for one controller. find() reads it from `memberships`, the
-  // text of /proc/PID/cgroup, and returns nullopt if the process has no cgroup for that controller.
-  struct Place {
+  // Membership is the cgroup of a process for one controller. find() reads it from `memberships`,
+  // the text of /proc/PID/cgroup, and returns nullopt if the process has no cgroup for that
+  // controller.
+  struct Membership {
     Controller controller;  // The controller, whose `folder` is the parent of the cgroup.
     std::string folder;
   };
-  [[nodiscard]] std::optional<Place> find(const std::string& controller,
-                                          std::string_view memberships) const;
+  [[nodiscard]] std::optional<Membership> find(const std::string& controller,
+                                               std::string_view memberships) const;
 
   // Returns the folder of the cgroup that /proc/PID/cgroup lists as `path`. Returns an empty string
   // if that cgroup is not mounted.
@@ -63,8 +64,8 @@ class Cgroups {
   static void write(const std::string& path, const std::string& value);
   // Returns an eventfd that counts events of a version 1 cgroup: the events of `file`, such as
   // `memory.oom_control`, and the removal of the cgroup. Returns -1 if the kernel refuses.
-  [[nodiscard]] static int event(const std::string& folder, const std::string& file,
-                                 const std::string& which = "");
+  [[nodiscard]] static int open_eventfd(const std::string& folder, const std::string& file,
+                                        const std::string& which = "");
 
  private:
   struct Mount {
@@ -72,12 +73,12 @@ class Cgroups {
     // The path of the cgroup that is mounted at `folder`. It is empty for the root cgroup.
     std::string top;
   };
-  [[nodiscard]] Result<Controller> enable_second(const std::string& controller) const;
+  [[nodiscard]] Result<Controller> enable_v2(const std::string& controller) const;
 
   // The mounts of cgroups version 1, by the name of the controller.
-  std::map<std::string, Mount, std::less<>> first_;
+  std::map<std::string, Mount, std::less<>> v1_mounts_;
   // The mount of cgroups version 2. Its `folder` is empty if there is no such mount.
-  Mount second_;
+  Mount v2_mount_;
   std::string root_;
   CgroupHome home_;
 };

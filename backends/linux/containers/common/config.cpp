@@ -47,16 +47,16 @@ ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise)
     config.persistent = persistent_volumes_of_container(task);
   }
   config.role = task.role.str();
-  config.wants = api::container_of(task, otherwise);
-  if (config.wants.confined && geteuid() == 0)
-    config.wants.own_pid_namespace = config.wants.own_ipc_namespace = true;
+  config.spec = api::container_of(task, otherwise);
+  if (config.spec.confined && geteuid() == 0)
+    config.spec.own_pid_namespace = config.spec.own_ipc_namespace = true;
   config.labels = api::labels_of_process(task);
   config.is_executor = !task.command;
   if (auto command = api::command_of(task)) {
     if (!command->program.empty()) command->argv.front() = command->program;
     config.command =
         std::move(command->uses_image_command ? command->entrypoint_args : command->argv);
-    config.by_image = command->uses_image_command;
+    config.uses_image_program = command->uses_image_command;
   }
   for (const CheckPurpose purpose : {CheckPurpose::Status, CheckPurpose::Health}) {
     if (task.supervision && task.supervision->check(purpose).kind == CheckKind::Command) {
@@ -67,14 +67,14 @@ ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise)
 }
 
 std::int64_t cpus_limit_milli(const ContainerConfig& container, bool has_quota) {
-  const std::int64_t most = container.wants.cpus_max.value_or(container.cpus_milli);
-  return has_quota && container.wants.only_restricts ? std::min(most, container.cpus_milli) : most;
+  const std::int64_t most = container.spec.cpus_max.value_or(container.cpus_milli);
+  return has_quota && container.spec.only_restricts ? std::min(most, container.cpus_milli) : most;
 }
 
 std::int64_t updated_memory_max(const ContainerConfig& container) {
   // This huge value stands for "no limit", because the Docker engine cannot remove a limit.
   constexpr std::int64_t kMegabytesMax = 1 << 30;
-  const std::int64_t most = std::min(container.wants.mem_max.value_or(0) / 1'000, kMegabytesMax);
+  const std::int64_t most = std::min(container.spec.mem_max.value_or(0) / 1'000, kMegabytesMax);
   return std::max({most << 20U, container.mem_bytes, kMemoryMin});
 }
 

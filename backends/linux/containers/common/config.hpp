@@ -36,14 +36,14 @@ struct ContainerConfig {
   std::vector<Range> ports;
   // The ports of the task's executor, if the task is in a task group.
   std::vector<Range> executor_ports;
-  api::Container wants;
+  api::Container spec;
   std::int64_t revocable_cpus_milli = 0;  // The part of `cpus_milli` that is revocable.
   std::string work;                       // The path of the agent's work folder.
   // The role to which the container's resources are allocated, or empty if there is no role.
   std::string role;
   std::vector<PersistentVolume> persistent;
   // The places at which the container gets its persistent volumes. See volumes/volume_places.hpp.
-  std::vector<PlannedVolume> places;
+  std::vector<PlannedVolume> volume_mounts;
 
   bool has_gpus = false;
   // The numbers of the GPU cards that the container uses, whole or in part.
@@ -55,7 +55,7 @@ struct ContainerConfig {
   // The following fields describe the task to modules. See NewContainer.
   api::Labels labels;
   std::vector<std::string> command;
-  bool by_image = false;
+  bool uses_image_program = false;
   // The environment variables of the command, each as `NAME=value`.
   std::vector<std::string> variables;
   // True if a health check or another check of the task runs a command.

@@ -24,7 +24,7 @@ Result<TcpSettings> read_tcp_settings() {
   return settings;
 }
 
-struct NamespacePattern {
+struct NamespaceTemplate {
   // The namespace from which the namespaces of containers are created. Its settings decide whether
   // they get their own tables of TCP sockets.
   NetworkNamespace parent;
@@ -32,7 +32,7 @@ struct NamespacePattern {
   TcpSettings changes;
 };
 
-Result<NamespacePattern> make_pattern() {
+Result<NamespaceTemplate> make_namespace_template() {
   auto parent = NetworkNamespace::make();
   TRY(parent);
   const auto sample = parent->run([] {
@@ -44,28 +44,28 @@ Result<NamespacePattern> make_pattern() {
   TRY(defaults);
   TcpSettings changes = *read_tcp_settings();
   std::erase_if(changes, [&](const auto& each) { return (*defaults)[each.first] == each.second; });
-  return NamespacePattern{*std::move(parent), std::move(changes)};
+  return NamespaceTemplate{*std::move(parent), std::move(changes)};
 }
 
 }  // namespace
 
 Result<NetworkNamespace> make_container_namespace() {
   static std::mutex mutex;
-  static std::optional<NamespacePattern> pattern;
+  static std::optional<NamespaceTemplate> pattern;
   if (const std::scoped_lock lock(mutex); !pattern) {
-    auto first = make_pattern();
+    auto first = make_namespace_template();
     TRY(first);
     pattern.emplace(*std::move(first));
   }
-  auto made = pattern->parent.run(NetworkNamespace::make);
-  TRY(made);
-  TRY(made->run([]() -> Result<void> {
+  auto new_namespace = pattern->parent.run(NetworkNamespace::make);
+  TRY(new_namespace);
+  TRY(new_namespace->run([]() -> Result<void> {
     for (const auto& [name, value] : pattern->changes) {
       TRY(set_network_setting(name, value));
     }
     return {};
   }));
-  return made;
+  return new_namespace;
 }
 
 }  // namespace meseta

@@ -9,7 +9,7 @@
 
 namespace meseta {
 
-bool ContainerSteps::read(std::string_view report) {
+bool ContainerSteps::parse_report(std::string_view report) {
   while (!report.empty()) {
     const std::string_view line = report.substr(0, report.find('\n'));
     report.remove_prefix(std::min(line.size() + 1, report.size()));

@@ -46,7 +46,7 @@ struct ContainerSteps {
   // Runs `work`, which returns a Result, and records its duration and error as the step `name`.
   // Returns the result of `work`.
   template <class Work>
-  auto take(const char* name, const Work& work) {
+  auto run_step(const char* name, const Work& work) {
     const auto begin = std::chrono::steady_clock::now();
     auto result = work();
     const std::chrono::nanoseconds took = std::chrono::steady_clock::now() - begin;
@@ -55,7 +55,7 @@ struct ContainerSteps {
   }
   // Adds the steps that meseta-init lists in `report` (see init_protocol.hpp). Returns true if the
   // report says that the task's program has started.
-  bool read(std::string_view report);
+  bool parse_report(std::string_view report);
   void append(ContainerSteps more);
 };
 

@@ -9,7 +9,7 @@ namespace meseta {
 
 namespace {
 
-std::string dns_place(const JsonValue& value) {
+std::string dns_error_prefix(const JsonValue& value) {
   return "column " + std::to_string(value.column) + ": ";
 }
 
@@ -21,7 +21,7 @@ Result<void> check_dns_keys(const JsonValue& object, const std::vector<std::stri
     return {};
   std::string list;
   for (const std::string& key : keys) list += (list.empty() ? "" : ", ") + key;
-  return refuse(dns_place(object) + "expected an object whose keys are among " + list);
+  return refuse(dns_error_prefix(object) + "expected an object whose keys are among " + list);
 }
 
 // Returns the text of `value`, which must be a JSON string of one word. Returns an empty string if
@@ -32,13 +32,13 @@ Result<std::string> dns_word(const JsonValue* value) {
   if (value->kind == JsonValue::Kind::String && !value->text.empty() &&
       std::ranges::all_of(value->text, is_visible))
     return value->text;
-  return refuse(dns_place(*value) + "expected a string with a single word");
+  return refuse(dns_error_prefix(*value) + "expected a string with a single word");
 }
 
 Result<void> read_dns_words(const JsonValue* list, std::vector<std::string>& words) {
   if (list == nullptr) return {};
   if (list->kind != JsonValue::Kind::Array)
-    return refuse(dns_place(*list) + "expected a list of strings");
+    return refuse(dns_error_prefix(*list) + "expected a list of strings");
   for (const JsonValue& item : list->items) {
     const auto word = dns_word(&item);
     TRY(word);
@@ -49,7 +49,7 @@ Result<void> read_dns_words(const JsonValue* list, std::vector<std::string>& wor
 
 Result<DefaultDns::Settings> dns_settings_of(const JsonValue& entry) {
   const JsonValue* const dns = entry.find("dns");
-  if (dns == nullptr) return refuse(dns_place(entry) + "expected the key dns");
+  if (dns == nullptr) return refuse(dns_error_prefix(entry) + "expected the key dns");
   TRY(check_dns_keys(*dns, {"nameservers", "search", "options", "domain"}));
   const auto domain = dns_word(dns->find("domain"));
   TRY(domain);
@@ -70,7 +70,7 @@ Result<std::pair<DefaultDns::Mode, std::string>> dns_network_of(const JsonValue&
   if (!docker && *mode == "CNI") return std::pair(Mode::Cni, *name);
   if (docker && *mode == "USER") return std::pair(Mode::DockerUser, *name);
   if (docker && *mode == "BRIDGE") return std::pair(Mode::DockerBridge, std::string());
-  return refuse(dns_place(entry) + "expected the network_mode " +
+  return refuse(dns_error_prefix(entry) + "expected the network_mode " +
                 (docker ? "BRIDGE or USER" : "CNI"));
 }
 
@@ -98,7 +98,7 @@ Result<DefaultDns> DefaultDns::parse(std::string_view json) {
   for (std::size_t i = 0; i < all->keys.size(); ++i) {
     const JsonValue& list = all->items[i];
     if (list.kind != JsonValue::Kind::Array)
-      return refuse(dns_place(list) + "expected a list of networks");
+      return refuse(dns_error_prefix(list) + "expected a list of networks");
     for (const JsonValue& entry : list.items) {
       TRY(check_dns_keys(entry, {"network_mode", "network_name", "dns"}));
       const auto network = dns_network_of(entry, all->keys[i] == "docker");
@@ -106,7 +106,7 @@ Result<DefaultDns> DefaultDns::parse(std::string_view json) {
       const auto settings = dns_settings_of(entry);
       TRY(settings);
       if (!parsed.entries_.emplace(*network, *settings).second)
-        return refuse(dns_place(entry) +
+        return refuse(dns_error_prefix(entry) +
                       "an earlier entry is for the same network; remove one of them");
     }
   }

@@ -13,7 +13,7 @@ namespace fs = std::filesystem;
 
 // The file is not written atomically. After a crash it may be incomplete until the next launch
 // writes it again.
-void keep_framework(const SandboxPlace& place, const std::string& description) {
+void write_framework_file(const SandboxLocation& place, const std::string& description) {
   if (description.empty() || description.size() > kFrameworkBytesMax) return;
   const fs::path file = fs::path(place.work) / "slaves" / place.agent / "frameworks" /
                         encoded_file_name(place.framework) / kFrameworkFile;

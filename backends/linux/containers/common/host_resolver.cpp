@@ -46,30 +46,30 @@ void list_name_server(const std::string& address, std::string& list) {
 }  // namespace
 
 HostResolver HostResolver::read() {
-  HostResolver made;
+  HostResolver resolver;
   std::istringstream own(read_file("/etc/resolv.conf").value_or(""));
   for (std::string line; std::getline(own, line);) {
     const std::string address = name_server_in(line);
-    if (!address.empty()) made.own_servers.push_back(address);
+    if (!address.empty()) resolver.own_servers.push_back(address);
     if (is_only_for_host(address)) {
-      list_name_server(address, made.removed);
+      list_name_server(address, resolver.removed);
       continue;
     }
-    if (!address.empty()) list_name_server(address, made.servers);
-    made.text.append(line) += '\n';
+    if (!address.empty()) list_name_server(address, resolver.servers);
+    resolver.text.append(line) += '\n';
   }
-  if (made.own_servers.empty()) made.own_servers.emplace_back("127.0.0.1");
+  if (resolver.own_servers.empty()) resolver.own_servers.emplace_back("127.0.0.1");
   for (const char* const path : kUpstreamResolvers) {
-    if (!made.servers.empty()) break;
+    if (!resolver.servers.empty()) break;
     std::istringstream upstream(read_file(path).value_or(""));
     for (std::string line; std::getline(upstream, line);) {
       const std::string address = name_server_in(line);
       if (address.empty() || is_only_for_host(address)) continue;
-      list_name_server(address, made.servers);
-      made.text.append(line) += '\n';
+      list_name_server(address, resolver.servers);
+      resolver.text.append(line) += '\n';
     }
   }
-  return made;
+  return resolver;
 }
 
 }  // namespace meseta

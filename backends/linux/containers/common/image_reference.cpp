@@ -69,7 +69,7 @@ bool names_registry(std::string_view name) {
   return slash != std::string_view::npos && looks_like_host(name.substr(0, slash));
 }
 
-std::string known_registry(std::string_view host) {
+std::string canonical_registry(std::string_view host) {
   const bool hub = host == "docker.io" || host == "index.docker.io";
   return hub ? kDockerHub : std::string(host);
 }
@@ -95,7 +95,7 @@ Result<ImageReference> parse_image_reference(std::string_view name, const std::s
   }
   if (names_registry(rest)) {
     const std::size_t slash = rest.find('/');
-    image.registry = known_registry(rest.substr(0, slash));
+    image.registry = canonical_registry(rest.substr(0, slash));
     rest.remove_prefix(slash + 1);
   }
   if (const std::size_t colon = rest.find(':'); colon != std::string_view::npos) {
@@ -115,7 +115,8 @@ Result<ImageReference> parse_image_reference(std::string_view name, const std::s
   return image;
 }
 
-std::vector<RepositoryPlace> repository_places(std::string_view name, const std::string& registry) {
+std::vector<RepositoryLocation> repository_locations(std::string_view name,
+                                                     const std::string& registry) {
   const auto repository_at = [&](const std::string& where) {
     return parse_image_reference(name, where).value_or(ImageReference()).repository;
   };
@@ -123,7 +124,7 @@ std::vector<RepositoryPlace> repository_places(std::string_view name, const std:
   if (names_registry(name)) return {{"", plain}};
   const std::string path = registry.substr(std::min(registry.find('/'), registry.size()));
   const std::string mirrored = repository_at(kDockerHub);
-  std::vector<RepositoryPlace> places{{"", (path + "/" + mirrored).substr(1)}};
+  std::vector<RepositoryLocation> places{{"", (path + "/" + mirrored).substr(1)}};
   if (plain != places.front().repository) places.push_back({"", plain});
   if (!path.empty()) places.push_back({path, mirrored});
   return places;
@@ -156,7 +157,7 @@ Result<std::string> parse_registry(std::string_view address) {
     return refuse("'" + std::string(address) +
                   "': expected https; http is allowed only for this machine");
   }
-  return known_registry(host).append(path);
+  return canonical_registry(host).append(path);
 }
 
 bool is_loopback_registry(std::string_view registry) {

@@ -35,9 +35,9 @@ struct ImageReference {
                                                            const std::string& registry);
 [[nodiscard]] std::string to_string(const ImageReference& image);
 
-// RepositoryPlace is the location of a repository on a registry's server. The repository is
+// RepositoryLocation is the location of a repository on a registry's server. The repository is
 // requested at the URL path `ROOT/v2/REPOSITORY`.
-struct RepositoryPlace {
+struct RepositoryLocation {
   std::string root;  // The part of the URL path before `/v2`. It is empty or begins with a slash.
   std::string repository;
 };
@@ -45,8 +45,8 @@ struct RepositoryPlace {
 // Returns the locations at which the registry may have the image `name`, the most likely location
 // first. `name` must be valid. There can be several locations if `name` contains no registry,
 // because the default `registry` may be a mirror of Docker Hub, and mirrors differ in their layout.
-[[nodiscard]] std::vector<RepositoryPlace> repository_places(std::string_view name,
-                                                             const std::string& registry);
+[[nodiscard]] std::vector<RepositoryLocation> repository_locations(std::string_view name,
+                                                                   const std::string& registry);
 
 // Returns true if `text` is `sha256:` followed by 64 lower-case hexadecimal digits.
 [[nodiscard]] bool is_image_digest(std::string_view text);

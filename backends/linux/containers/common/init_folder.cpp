@@ -44,7 +44,7 @@ std::optional<InitStatus> parse_init_status(const std::string& text) {
 
 Result<void> InitFolder::reserve_status() const {
   constexpr off_t kStatusBytes = 4'096;  // The maximum size of the `status` file.
-  const std::string path = path_ + protocol::kStatusFile + protocol::kDraft;
+  const std::string path = path_ + protocol::kStatusFile + protocol::kDraftSuffix;
   const int file = open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
   const int reason = file < 0 ? errno : posix_fallocate(file, 0, kStatusBytes);
   if (file >= 0) close(file);
@@ -56,7 +56,7 @@ Result<void> InitFolder::write_plan(const ContainerPlan& plan) const {
   // The plan is written under a temporary name and then renamed, so a reader never sees a partial
   // plan.
   const std::string path = path_ + protocol::kPlanFile;
-  const std::string draft = path + protocol::kDraft;
+  const std::string draft = path + protocol::kDraftSuffix;
   std::ofstream file(draft);
   file << to_text(plan) << std::flush;
   const bool written = file && rename(draft.c_str(), path.c_str()) == 0;
@@ -70,7 +70,7 @@ ContainerPlan InitFolder::plan() const {
 
 Result<int> InitFolder::lock() const { return lock_file(path_ + protocol::kLockFile); }
 
-bool InitFolder::attended() const { return is_locked(path_ + protocol::kLockFile); }
+bool InitFolder::has_live_init() const { return is_locked(path_ + protocol::kLockFile); }
 
 std::optional<int> InitFolder::pid() const {
   const auto text = read_file(path_ + protocol::kPidFile);
@@ -79,7 +79,7 @@ std::optional<int> InitFolder::pid() const {
   return pid > 0 ? std::optional(pid) : std::nullopt;
 }
 
-bool InitFolder::runs() const {
+bool InitFolder::has_program_started() const {
   for (const char* const link : {protocol::kAfterLink, protocol::kStartingLink}) {
     struct stat about {};
     if (lstat((path_ + link).c_str(), &about) == 0) return false;

@@ -43,11 +43,11 @@ class InitFolder {
   // descriptor also holds the lock.
   [[nodiscard]] Result<int> lock() const;
   // Returns true if the container's meseta-init is running or is being started.
-  [[nodiscard]] bool attended() const;
+  [[nodiscard]] bool has_live_init() const;
   [[nodiscard]] std::optional<int> pid() const;
   // Returns false if the task's program has not started yet, because it waits for another task of
   // its group or because its Docker container is still being created. Returns true otherwise.
-  [[nodiscard]] bool runs() const;
+  [[nodiscard]] bool has_program_started() const;
   // Returns the IP address of a Docker container that has its own network. Returns an empty string
   // if the container uses the host's address.
   [[nodiscard]] std::string address() const;

@@ -80,7 +80,7 @@ inline constexpr const char* kStartingLink = "/starting";
 inline constexpr const char* kInputFile = "/input";
 inline constexpr const char* kWindowFile = "/window";
 // The suffix of a file's name while the file is being written.
-inline constexpr const char* kDraft = ".new";
+inline constexpr const char* kDraftSuffix = ".new";
 
 // The file at which the container's network namespace is mounted. It is in the folder of the
 // container's network (network_folder.hpp).
@@ -110,9 +110,9 @@ inline constexpr const char* kStarted = "started";
 inline constexpr const char* kDenied = "denied";
 
 // The subcommands of meseta-init, which are passed as the first argument instead of FOLDER. An
-// agent that was started before an upgrade still passes kExecOlder instead of kExec.
+// agent that was started before an upgrade still passes kExecLegacy instead of kExec.
 inline constexpr const char* kExec = "exec";
-inline constexpr const char* kExecOlder = "beside";
+inline constexpr const char* kExecLegacy = "beside";
 inline constexpr const char* kExecFile = "exec-file";
 inline constexpr const char* kNested = "nested";
 inline constexpr const char* kNestedKept = "nested-kept";  // See init/nested_keeper.hpp.

@@ -64,18 +64,19 @@ class Isolator {
   // limits are set.
   virtual void resize(const ContainerPlan& /*plan*/, const ContainerConfig& /*container*/) const {}
   // Returns the limit that the container has exceeded, or nullopt. The container's cgroups must
-  // still exist. `alarmed` is true if the descriptor from alarm() has become readable, which can
-  // happen before the kernel counts the event.
+  // still exist. `alarmed` is true if the descriptor from alarm_descriptor() has become readable,
+  // which can happen before the kernel counts the event.
   [[nodiscard]] virtual std::optional<Limitation> limitation(const ContainerPlan& /*plan*/,
                                                              bool /*alarmed*/) const {
     return std::nullopt;
   }
   // Returns a descriptor that becomes readable when the container must be stopped, or -1 if this
   // isolator has no such descriptor.
-  [[nodiscard]] virtual int alarm(const ContainerPlan& /*plan*/) const { return -1; }
+  [[nodiscard]] virtual int alarm_descriptor(const ContainerPlan& /*plan*/) const { return -1; }
   // Starts counting events, such as perf events, for a running container. The counting continues
   // while the caller holds the returned object. Returns null if this isolator counts nothing.
-  [[nodiscard]] virtual std::shared_ptr<const void> count(const ContainerPlan& /*plan*/) const {
+  [[nodiscard]] virtual std::shared_ptr<const void> start_sampling(
+      const ContainerPlan& /*plan*/) const {
     return nullptr;
   }
   // Checks a limit that can only be detected by polling, and returns that limit if the container
@@ -103,8 +104,9 @@ struct IsolationOptions {
   bool cfs_quota = false;
   bool swap_limited = false;        // If true, swap counts toward a container's memory limit.
   std::uint32_t pids_max = 32'768;  // The maximum number of processes and threads in a container.
-  api::Container otherwise;  // The container description for tasks that have none of their own.
-  std::string images;        // The folder with local images, or empty if there is no such folder.
+  api::Container
+      default_container;  // The container description for tasks that have none of their own.
+  std::string images;     // The folder with local images, or empty if there is no such folder.
   // The image registry for images whose name contains no registry.
   std::string registry = "registry-1.docker.io";
   // The Docker configuration that holds the logins for image registries, or the path of its file.

@@ -31,7 +31,7 @@ struct KeptFile {
 // so the least recently used file comes first.
 using KeptByUse = std::multimap<std::pair<std::int64_t, std::int64_t>, KeptFile>;
 
-std::vector<std::string> kept_in(const std::string& folder) {
+std::vector<std::string> entry_names_in(const std::string& folder) {
   std::vector<std::string> names;
   for_each_entry(folder,
                  [&](const std::string& path) { names.push_back(path.substr(folder.size() + 1)); });
@@ -57,9 +57,9 @@ void add_kept(const std::string& folder, KeptFile file, dev_t disk, KeptByUse& a
   all.emplace(std::pair(about.st_ctim.tv_sec, about.st_ctim.tv_nsec), std::move(file));
 }
 
-std::set<std::string> layers_in_use(const KeptFiles& kept) {
-  std::set<std::string> used = kept.wanted;
-  for (const std::string& container : kept_in(kept.layers + "/uses")) {
+std::set<std::string> layers_in_use(const DownloadCaches& kept) {
+  std::set<std::string> used = kept.pinned_layers;
+  for (const std::string& container : entry_names_in(kept.layers + "/uses")) {
     std::ifstream file(kept.layers + "/uses/" + container);
     for (std::string layer; std::getline(file, layer);) used.insert(layer);
   }
@@ -68,10 +68,10 @@ std::set<std::string> layers_in_use(const KeptFiles& kept) {
 
 // Adds the layers on `disk` that no container uses to `all`. Also removes the `.old` and `.new`
 // folders that killed processes have left behind.
-void add_unused_layers(const KeptFiles& kept, dev_t disk, KeptByUse& all) {
+void add_unused_layers(const DownloadCaches& kept, dev_t disk, KeptByUse& all) {
   const std::string layers = kept.layers + "/layers/";
   const std::set<std::string> used = layers_in_use(kept);
-  for (const std::string& name : kept_in(layers)) {
+  for (const std::string& name : entry_names_in(layers)) {
     const bool left = name.ends_with(".old") || name.ends_with(".new");
     if (!is_sha256(left ? name.substr(0, name.rfind('.')) : name)) continue;
     if (name.ends_with(".old")) {
@@ -88,11 +88,11 @@ void add_unused_layers(const KeptFiles& kept, dev_t disk, KeptByUse& all) {
 }
 
 void add_cached_files(const std::string& caches, dev_t disk, KeptByUse& all) {
-  for (const std::string& user : kept_in(caches)) {
+  for (const std::string& user : entry_names_in(caches)) {
     const std::string cache = caches + "/" + user;
     struct stat about {};
     if (lstat(cache.c_str(), &about) != 0 || std::to_string(about.st_uid) != user) continue;
-    for (const std::string& name : kept_in(cache)) {
+    for (const std::string& name : entry_names_in(cache)) {
       if (is_cached_name(name)) add_kept(cache, {cache, name}, disk, all);
     }
   }
@@ -100,7 +100,7 @@ void add_cached_files(const std::string& caches, dev_t disk, KeptByUse& all) {
 
 // Removes the layer `name`. Returns false if a container has started to use the layer in the
 // meantime, or if the removal fails.
-bool remove_layer(const KeptFiles& kept, const std::string& name) {
+bool remove_layer(const DownloadCaches& kept, const std::string& name) {
   const std::string path = kept.layers + "/layers/" + name;
   {
     const auto lock = lock_layers(kept.layers, kUsesLock, LayerLock::Exclusive);
@@ -112,7 +112,7 @@ bool remove_layer(const KeptFiles& kept, const std::string& name) {
 }
 
 void forget_images_with(const std::vector<std::string>& layers, const std::string& store) {
-  for (const std::string& name : kept_in(store + "/names")) {
+  for (const std::string& name : entry_names_in(store + "/names")) {
     const std::string path = store + "/names/" + name;
     const std::string config = read_file(path).value_or("");
     const auto has = [&](const auto& layer) { return config.find(layer) != std::string::npos; };
@@ -131,7 +131,7 @@ bool is_cached_name(std::string_view name) {
          name.starts_with(".meseta-fetch-");
 }
 
-void make_room(const KeptFiles& kept, int place, const std::function<bool()>& enough) {
+void make_room(const DownloadCaches& kept, int place, const std::function<bool()>& enough) {
   struct stat disk {};
   if (fstat(place, &disk) != 0 || enough()) return;
   KeptByUse all;
@@ -159,8 +159,8 @@ void make_room(const KeptFiles& kept, int place, const std::function<bool()>& en
   if (!all.empty() && !enough()) syncfs(place);
 }
 
-void keep_disk_free(const KeptFiles& kept, std::int64_t free_milli,
-                    const std::atomic<bool>& stopped) {
+void free_disk_space(const DownloadCaches& kept, std::int64_t free_milli,
+                     const std::atomic<bool>& stopped) {
   const double used_max = 1 - static_cast<double>(free_milli) / 1'000;
   for (const std::string& folder : {kept.layers, kept.fetched}) {
     const Descriptor place(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));

@@ -12,8 +12,8 @@ namespace meseta {
 
 namespace {
 
-constexpr timespec kMoment{.tv_sec = 0, .tv_nsec = 1'000'000};
-constexpr int kFreezeMoments = 100;
+constexpr timespec kKillPollInterval{.tv_sec = 0, .tv_nsec = 1'000'000};
+constexpr int kFreezePollsMax = 100;
 
 // Freezer names the files and values that freeze and thaw a cgroup. kFreezers has one entry for
 // each cgroup version.
@@ -74,14 +74,14 @@ void kill_cgroup(const std::string& folder) {
       // run again.
       write_to(folder + freezer->file, freezer->freeze);
       const std::string state = folder + freezer->state;
-      for (int i = 0; i < kFreezeMoments; ++i) {
+      for (int i = 0; i < kFreezePollsMax; ++i) {
         if (text_of(state).find(freezer->frozen) != std::string::npos) break;
-        nanosleep(&kMoment, nullptr);
+        nanosleep(&kKillPollInterval, nullptr);
       }
       kill_each(text_of(processes));
       write_to(folder + freezer->file, freezer->thaw);
     }
-    nanosleep(&kMoment, nullptr);
+    nanosleep(&kKillPollInterval, nullptr);
   }
 }
 

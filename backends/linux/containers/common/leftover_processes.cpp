@@ -21,11 +21,11 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::chrono::seconds kLeftoverPatience{10};
+constexpr std::chrono::seconds kLeftoverTimeout{10};
 
 // Marks are the signs by which the processes of a task are recognized. The environment alone is not
 // enough, because a program can clear or overwrite it.
-struct Marks {
+struct TaskMarkers {
   // The task's MESOS_SANDBOX variable with a zero byte on each side, as it appears in
   // /proc/PID/environ.
   std::string variable;
@@ -33,7 +33,7 @@ struct Marks {
   int session = 0;
 };
 
-bool is_marked(int pid, const ProcessStat& process, const Marks& marks) {
+bool matches_markers(int pid, const ProcessStat& process, const TaskMarkers& marks) {
   if (marks.session != 0 && process.session == marks.session) return true;
   const fs::path folder = "/proc/" + std::to_string(pid);
   const std::string variables = '\0' + read_file(folder / "environ").value_or("");
@@ -46,14 +46,14 @@ bool is_marked(int pid, const ProcessStat& process, const Marks& marks) {
 }
 
 // Returns the pids of the processes that match `marks`, and of all their descendants.
-std::set<int> find_processes(const Marks& marks) {
+std::set<int> find_processes(const TaskMarkers& marks) {
   std::map<int, ProcessStat> others = read_processes();
   std::erase_if(others, [](const auto& process) {
     return process.first == getpid() || process.second.state == 'Z';
   });
   std::set<int> found;
   for (const auto& [pid, process] : others) {
-    if (is_marked(pid, process, marks)) found.insert(pid);
+    if (matches_markers(pid, process, marks)) found.insert(pid);
   }
   for (std::size_t before = 0; before != found.size();) {
     before = found.size();
@@ -64,7 +64,7 @@ std::set<int> find_processes(const Marks& marks) {
   return found;
 }
 
-bool kill_those_found(const Marks& marks) {
+bool kill_matching(const TaskMarkers& marks) {
   bool killed = false;
   for (const int pid : find_processes(marks)) killed = kill(pid, SIGKILL) == 0 || killed;
   return killed;
@@ -77,11 +77,11 @@ void kill_leftover_processes(const std::string& sandbox, int init) {
   std::error_code error;
   // Resolve symbolic links, because /proc shows the canonical paths of open files.
   const fs::path folder = fs::weakly_canonical(sandbox, error);
-  const Marks marks{.variable = '\0' + ("MESOS_SANDBOX=" + sandbox) + '\0',
-                    .output = (folder / "std").string(),
-                    .session = init};
-  const auto end = std::chrono::steady_clock::now() + kLeftoverPatience;
-  while (kill_those_found(marks) && std::chrono::steady_clock::now() < end) {
+  const TaskMarkers marks{.variable = '\0' + ("MESOS_SANDBOX=" + sandbox) + '\0',
+                          .output = (folder / "std").string(),
+                          .session = init};
+  const auto end = std::chrono::steady_clock::now() + kLeftoverTimeout;
+  while (kill_matching(marks) && std::chrono::steady_clock::now() < end) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
 }

@@ -25,15 +25,15 @@ bool is_absolute(std::string_view path) {
 
 // Returns true if the volume's target path is valid. The target may be relative to the sandbox,
 // unless the volume itself comes from the sandbox.
-bool is_target(const Volume& volume) {
+bool has_valid_target(const Volume& volume) {
   return is_absolute(volume.target) ||
          (volume.from != Volume::From::Sandbox && is_plain_path(volume.target));
 }
 
 // Returns true if `path`, relative to an executor's sandbox, is in a folder that is reserved for
 // the sandboxes of the group's tasks. See sandbox.hpp.
-bool is_of_members(std::string_view path) {
-  return path_holds(kMemberSandboxes, path) || path_holds(kMemberLinks, path);
+bool is_member_path(std::string_view path) {
+  return path_contains(kMemberSandboxes, path) || path_contains(kMemberLinks, path);
 }
 
 ContainerPlan::Mount::Kind mount_kind(Volume::From from) {
@@ -43,11 +43,13 @@ ContainerPlan::Mount::Kind mount_kind(Volume::From from) {
                                       : ContainerPlan::Mount::Kind::Sandbox;
 }
 
-bool has_own_root(const ContainerPlan& plan) { return !plan.layers.empty() || !plan.pull.empty(); }
+bool has_own_root(const ContainerPlan& plan) {
+  return !plan.layers.empty() || !plan.pull_command.empty();
+}
 
 // Returns true if the sandbox can be mounted again below a volume that covers it. The mount point
 // is made in the volume, so the volume must be a writable folder of the sandbox itself.
-bool can_show_sandbox(const Volume& volume, const ContainerConfig& container) {
+bool can_remount_sandbox(const Volume& volume, const ContainerConfig& container) {
   return volume.from == Volume::From::Sandbox && !volume.read_only &&
          volume.target != tidy_path(container.sandbox);
 }
@@ -62,17 +64,18 @@ Result<void> check_volume(const Volume& volume, const ContainerConfig& container
   if (volume.from == Volume::From::Parent && container.parent.empty()) {
     return refuse(name + "type PARENT is only for tasks in a task group");
   }
-  if (volume.from == Volume::From::Parent && is_of_members(volume.path)) {
+  if (volume.from == Volume::From::Parent && is_member_path(volume.path)) {
     return refuse(name + volume.path + " is reserved for the sandboxes of the group's tasks");
   }
-  if (!is_target(volume)) return refuse(name + "expected an absolute path below / without ..");
+  if (!has_valid_target(volume))
+    return refuse(name + "expected an absolute path below / without ..");
   const bool host = volume.from == Volume::From::Host || volume.from == Volume::From::Provided;
   if (host ? volume.path != "/" && !is_absolute(volume.path) : !is_plain_path(volume.path)) {
     return refuse(name + "'" + volume.path + "': expected " +
                   (host ? "an absolute path" : "a path in the sandbox") + " without ..");
   }
-  if (!has_own_root(plan) && path_holds(volume.target, container.sandbox) &&
-      !can_show_sandbox(volume, container)) {
+  if (!has_own_root(plan) && path_contains(volume.target, container.sandbox) &&
+      !can_remount_sandbox(volume, container)) {
     return refuse(name + "it would hide the sandbox, " + container.sandbox);
   }
   return {};
@@ -80,7 +83,7 @@ Result<void> check_volume(const Volume& volume, const ContainerConfig& container
 
 // Returns the sort key of a mount. Outer volumes are mounted before the volumes inside them, and
 // volumes whose target is in the sandbox are mounted last.
-auto order_of(const ContainerPlan::Mount& mount) {
+auto mount_sort_key(const ContainerPlan::Mount& mount) {
   return std::pair(!mount.target.starts_with('/'),
                    std::count(mount.target.begin(), mount.target.end(), '/'));
 }
@@ -112,7 +115,7 @@ bool is_plain_path(std::string_view path) {
   return true;
 }
 
-bool path_holds(std::string_view folder, std::string_view path) {
+bool path_contains(std::string_view folder, std::string_view path) {
   return path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
 }
 
@@ -136,14 +139,14 @@ bool is_missing_device(const api::Container& wants, const Volume& volume) {
 }
 
 Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) {
-  const std::vector<Volume>& volumes = container.wants.volumes;
+  const std::vector<Volume>& volumes = container.spec.volumes;
   if (volumes.size() > kVolumesMax) return refuse("expected at most 256 volumes");
   std::vector<ContainerPlan::Mount> mounts;
   for (Volume volume : volumes) {
     volume.path = tidy_path(volume.path);
     volume.target = tidy_path(volume.target);
     TRY(check_volume(volume, container, plan));
-    if (is_missing_device(container.wants, volume)) continue;
+    if (is_missing_device(container.spec, volume)) continue;
     const auto same = [&](const auto& other) { return other.target == volume.target; };
     if (std::any_of(mounts.begin(), mounts.end(), same)) {
       return refuse("volume " + volume.target + ": two volumes have this container_path");
@@ -155,13 +158,13 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
                       .target = volume.target});
     plan.namespaces |= CLONE_NEWNS;
     if (volume.propagation == Volume::Propagation::None) continue;
-    mounts.back().follows = true;
+    mounts.back().propagates = true;
     // The file systems that the host mounts later can contain set-uid programs, so the task must
     // not gain privileges.
     if (container.owner && container.owner->uid != 0) plan.no_new_privileges = true;
   }
-  for (const auto& [path, bytes] : container.wants.tmpfs) {
-    if (!is_absolute(path) || container.wants.image.empty() || mounts.size() >= kVolumesMax)
+  for (const auto& [path, bytes] : container.spec.tmpfs) {
+    if (!is_absolute(path) || container.spec.image.empty() || mounts.size() >= kVolumesMax)
       return refuse("tmpfs " + path + ": expected an image, and a few absolute paths without ..");
     mounts.push_back({.kind = ContainerPlan::Mount::Kind::Memory, .target = path, .size = bytes});
   }
@@ -170,14 +173,15 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
   // be created.
   const std::string sandbox = has_own_root(plan) ? plan.folder : tidy_path(container.sandbox);
   const auto hides = [&](const auto& mount) {
-    return !mount.read_only && mount.target != sandbox && path_holds(mount.target, sandbox);
+    return !mount.read_only && mount.target != sandbox && path_contains(mount.target, sandbox);
   };
   if (std::any_of(mounts.begin(), mounts.end(), hides)) {
     mounts.insert(mounts.begin(),
                   {.kind = ContainerPlan::Mount::Kind::Sandbox, .source = ".", .target = sandbox});
   }
-  std::stable_sort(mounts.begin(), mounts.end(),
-                   [](const auto& a, const auto& b) { return order_of(a) < order_of(b); });
+  std::stable_sort(mounts.begin(), mounts.end(), [](const auto& a, const auto& b) {
+    return mount_sort_key(a) < mount_sort_key(b);
+  });
   plan.mounts.insert(plan.mounts.end(), mounts.begin(), mounts.end());
   return {};
 }

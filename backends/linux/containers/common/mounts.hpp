@@ -18,7 +18,7 @@ namespace meseta {
 [[nodiscard]] bool is_plain_path(std::string_view path);
 // Returns true if `path` is `folder` or is inside it. For example, `/a` holds `/a` and `/a/b`, but
 // not `/ab`.
-[[nodiscard]] bool path_holds(std::string_view folder, std::string_view path);
+[[nodiscard]] bool path_contains(std::string_view folder, std::string_view path);
 
 // Adds `mount` to the plan, unless the plan already has a mount with the same target.
 void mount_once(ContainerPlan::Mount mount, ContainerPlan& plan);

@@ -31,7 +31,7 @@ std::vector<NetworkFolder> NetworkFolder::orphans(const std::string& work) {
   for (const auto& entry : std::filesystem::directory_iterator(kNetworkFolders, error)) {
     NetworkFolder folder(entry.path());
     const std::string task = std::filesystem::read_symlink(folder.path() + kTaskLink, error);
-    if (!task.starts_with(work + "/") || TaskFolder::records(task, folder.container())) continue;
+    if (!task.starts_with(work + "/") || TaskFolder::belongs_to(task, folder.container())) continue;
     all.push_back(std::move(folder));
   }
   return all;
@@ -56,9 +56,9 @@ Result<void> NetworkFolder::make(const std::string& task, bool with_namespace) c
     return refuse("make " + path_ + ": " + strerror(errno));
   }
   if (!with_namespace) return {};
-  const auto made = make_container_namespace();
-  TRY(made);
-  return made->keep_at(namespace_path());
+  const auto new_namespace = make_container_namespace();
+  TRY(new_namespace);
+  return new_namespace->keep_at(namespace_path());
 }
 
 // The mount namespaces of other containers hold copies of the namespace's mount. The kernel removes

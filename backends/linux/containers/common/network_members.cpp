@@ -85,7 +85,7 @@ std::vector<std::string> NetworkMembers::tasks() const {
   std::error_code error;
   for (const auto& link : std::filesystem::directory_iterator(folder_ + kNetworkMembers, error)) {
     std::string task = std::filesystem::read_symlink(link.path(), error);
-    if (TaskFolder::records(task, link.path().filename())) all.push_back(std::move(task));
+    if (TaskFolder::belongs_to(task, link.path().filename())) all.push_back(std::move(task));
   }
   return all;
 }

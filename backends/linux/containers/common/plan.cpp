@@ -24,24 +24,16 @@ constexpr std::array<std::string_view, 12> kLists{
     "given_volume",  "image_health"};
 template <class Plan>
 auto lists_of(Plan& plan) {
-  return std::array{&plan.layers,
-                    &plan.fetch,
-                    &plan.pull,
-                    &plan.pull_variables,
-                    &plan.image.entrypoint,
-                    &plan.image.command,
-                    &plan.image.variables,
-                    &plan.modules,
-                    &plan.image.volumes,
-                    &plan.local_volumes,
-                    &plan.given_volumes,
-                    &plan.image.health};
+  return std::array{&plan.layers,          &plan.fetch_command,    &plan.pull_command,
+                    &plan.pull_variables,  &plan.image.entrypoint, &plan.image.command,
+                    &plan.image.variables, &plan.modules,          &plan.image.volumes,
+                    &plan.local_volumes,   &plan.chowned_volumes,  &plan.image.health};
 }
 
 // Words reads the words of one line of a plan, one after the other.
-class Words {
+class WordReader {
  public:
-  explicit Words(std::string_view line) : left_(line) {}
+  explicit WordReader(std::string_view line) : left_(line) {}
 
   std::string_view word() {
     const std::size_t end = std::min(left_.find(' '), left_.size());
@@ -66,7 +58,7 @@ class Words {
   bool good_ = true;
 };
 
-Mount read_mount(std::size_t kind, Words& words) {
+Mount read_mount(std::size_t kind, WordReader& words) {
   Mount mount{.kind = static_cast<Mount::Kind>(kind)};
   mount.read_only = words.word() == "ro";
   mount.size = words.number();
@@ -77,7 +69,7 @@ Mount read_mount(std::size_t kind, Words& words) {
 
 // Reads a plan line with the keyword `name` into `network`. Returns false if the keyword is not
 // about the network.
-bool read_network(std::string_view name, Words& words, ContainerPlan::Network& network) {
+bool read_network(std::string_view name, WordReader& words, ContainerPlan::Network& network) {
   if (name == "network") {
     network.folder = words.text();
   } else if (name == "network_member") {
@@ -117,10 +109,10 @@ std::string network_text(const ContainerPlan::Network& network) {
   return text;
 }
 
-PlannedVolume read_volume(Words& words) {
+PlannedVolume read_volume(WordReader& words) {
   PlannedVolume to;
   for (std::string* const text :
-       {&to.role, &to.id, &to.folder, &to.inner, &to.target, &to.disk_root})
+       {&to.role, &to.id, &to.folder, &to.inner_path, &to.target, &to.disk_root})
     *text = words.text();
   for (bool* const flag : {&to.whole_disk, &to.read_only, &to.shared}) *flag = words.number() != 0;
   to.bytes = words.number();
@@ -128,19 +120,21 @@ PlannedVolume read_volume(Words& words) {
   return to;
 }
 
-std::string volume_words(const PlannedVolume& its) {
+std::string volume_words(const PlannedVolume& volume) {
   std::string words;
-  for (const std::string& text :
-       {its.role, its.id, its.folder, its.inner, its.target, its.disk_root}) {
+  for (const std::string& text : {volume.role, volume.id, volume.folder, volume.inner_path,
+                                  volume.target, volume.disk_root}) {
     words += percent_encoded(text) + " ";
   }
-  for (const bool flag : {its.whole_disk, its.read_only, its.shared}) words += flag ? "1 " : "0 ";
-  return words + std::to_string(its.bytes) + " " + std::to_string(static_cast<int>(its.state));
+  for (const bool flag : {volume.whole_disk, volume.read_only, volume.shared})
+    words += flag ? "1 " : "0 ";
+  return words + std::to_string(volume.bytes) + " " +
+         std::to_string(static_cast<int>(volume.state));
 }
 
 // Reads a plan line with the keyword `name` into `cni`. Returns false if the keyword is not about
 // CNI.
-bool read_cni(std::string_view name, Words& words, ContainerPlan::Cni& cni) {
+bool read_cni(std::string_view name, WordReader& words, ContainerPlan::Cni& cni) {
   if (name == "cni") {
     cni.timeout_ms = words.number();
     cni.plugins = words.text();
@@ -164,7 +158,7 @@ std::string cni_text(const ContainerPlan::Cni& cni) {
 
 // Reads a plan line about the image or about how the program runs. Returns false if `name` is any
 // other keyword.
-bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
+bool read_image_or_program(std::string_view name, WordReader& words, ContainerPlan& plan) {
   if (name == "image_owner") {
     plan.image.owner = words.text();
   } else if (name == "image_use") {
@@ -174,7 +168,7 @@ bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
   } else if (name == "image_stop_signal") {
     plan.image.stop_signal = words.text();
   } else if (name == "by_image") {
-    plan.by_image = true;
+    plan.uses_image_program = true;
   } else if (name == "restarts") {
     plan.restarts = true;
   } else if (name == "replaces_command") {
@@ -190,7 +184,7 @@ bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
 }
 
 // Reads a plan line about GPUs. Returns false if `name` is any other keyword.
-bool read_gpus(std::string_view name, Words& words, ContainerPlan& plan) {
+bool read_gpus(std::string_view name, WordReader& words, ContainerPlan& plan) {
   if (name == "gpus") {
     plan.devices = words.text();
   } else if (name == "gpu_group") {
@@ -203,7 +197,7 @@ bool read_gpus(std::string_view name, Words& words, ContainerPlan& plan) {
 
 // Reads a plan line about a persistent volume or a sysctl. Returns false if `name` is any other
 // keyword.
-bool read_volume_or_sysctl(std::string_view name, Words& words, ContainerPlan& plan) {
+bool read_volume_or_sysctl(std::string_view name, WordReader& words, ContainerPlan& plan) {
   if (name == "sysctl") {
     const std::string setting = words.text();
     plan.sysctls.emplace_back(setting, words.text());
@@ -248,7 +242,7 @@ std::string cgroups_text(const ContainerPlan& plan) {
   return text + "set " + kOomScore + " " + std::to_string(*plan.oom_score) + "\n";
 }
 
-void read_setting(Words& words, ContainerPlan& plan) {
+void read_setting(WordReader& words, ContainerPlan& plan) {
   const std::string file = words.text();
   if (file == kOomScore) {
     plan.oom_score = words.number();
@@ -257,10 +251,10 @@ void read_setting(Words& words, ContainerPlan& plan) {
   }
 }
 
-void read_line(ContainerPlan& plan, Words& words) {
+void read_line(ContainerPlan& plan, WordReader& words) {
   const std::string_view name = words.word();
   if (name == "follows" && !plan.mounts.empty()) {
-    plan.mounts.back().follows = words.number() != 0;
+    plan.mounts.back().propagates = words.number() != 0;
     return;
   }
   for (std::size_t kind = 0; kind < kMounts.size(); ++kind) {
@@ -269,7 +263,7 @@ void read_line(ContainerPlan& plan, Words& words) {
   for (std::size_t list = 0; list < kLists.size(); ++list) {
     if (name == kLists[list]) return lists_of(plan)[list]->push_back(words.text());
   }
-  if (read_image(name, words, plan) || read_gpus(name, words, plan)) return;
+  if (read_image_or_program(name, words, plan) || read_gpus(name, words, plan)) return;
   if (read_volume_or_sysctl(name, words, plan)) return;
   if (name == "module_sandbox") {
     plan.module_sandbox = words.text();
@@ -346,7 +340,7 @@ std::string to_text(const ContainerPlan& plan) {
   word("image_folder", plan.image.folder);
   word("image_stop_signal", plan.image.stop_signal);
   word("image_use", plan.image_use);
-  if (plan.by_image) line("by_image", "");
+  if (plan.uses_image_program) line("by_image", "");
   if (plan.restarts) line("restarts", "");
   if (plan.replaces_command) line("replaces_command", "");
   if (plan.read_only_root) line("read_only_root", "");
@@ -360,7 +354,7 @@ std::string to_text(const ContainerPlan& plan) {
     line(kMounts[static_cast<std::size_t>(mount.kind)],
          std::string(mount.read_only ? "ro " : "rw ") + std::to_string(mount.size) + " " +
              percent_encoded(mount.target) + " " + percent_encoded(mount.source));
-    if (mount.follows) line("follows", "1");
+    if (mount.propagates) line("follows", "1");
   }
   text += volumes_and_sysctls_text(plan);
   word("program", plan.program);
@@ -400,7 +394,7 @@ std::optional<ContainerPlan> parse_container_plan(std::string_view text) {
     const std::size_t end = text.find('\n');
     // A last line without a newline means that the text is incomplete.
     if (end == std::string_view::npos) return std::nullopt;
-    Words words(text.substr(0, end));
+    WordReader words(text.substr(0, end));
     read_line(plan, words);
     if (!words.good()) return std::nullopt;
     text.remove_prefix(end + 1);

@@ -49,7 +49,7 @@ struct ContainerPlan {
     std::string target;
     std::uint64_t size = 0;
     // If true, file systems that the host later mounts below `source` also appear in the container.
-    bool follows = false;
+    bool propagates = false;
     friend bool operator==(const Mount&, const Mount&) = default;
   };
 
@@ -98,7 +98,7 @@ struct ContainerPlan {
   // The command that pulls the container's image, or empty if there is nothing to pull. The command
   // prints `layers` and `image` in the text format of a plan. It runs as root, and its environment
   // contains only `pull_variables`.
-  std::vector<std::string> pull;
+  std::vector<std::string> pull_command;
   // The environment of the `pull` command. The `fetch` command also gets the variables for proxies
   // and certificates from this list (see helper_variables.hpp).
   std::vector<std::string> pull_variables;
@@ -106,10 +106,10 @@ struct ContainerPlan {
   // container.
   std::string image_use;
   // True if the task names no program, so that its arguments are passed to the image's program.
-  bool by_image = false;
+  bool uses_image_program = false;
   // The command that fetches the task's files, or empty if there are no files. It runs on the host,
   // in the sandbox.
-  std::vector<std::string> fetch;
+  std::vector<std::string> fetch_command;
   // The file to execute. If empty, the first argument of the task's command names the file.
   std::string program;
   // The folder of the container's SecretFiles, or empty if it has no secret files.
@@ -146,7 +146,7 @@ struct ContainerPlan {
   // init/named_volumes.hpp.
   std::vector<std::string> local_volumes;
   // The volumes whose top folder gets the user of the task's program as its owner.
-  std::vector<std::string> given_volumes;
+  std::vector<std::string> chowned_volumes;
 
   struct Network {
     // The path of the container's NetworkFolder, or empty if the container uses the host's network.

@@ -21,7 +21,7 @@ struct PlannedVolume {
   std::string id;
   std::string folder;  // The volume's folder on the host, as a path without symbolic links.
   // The path within the volume that is mounted. If empty, the whole volume is mounted.
-  std::string inner;
+  std::string inner_path;
   // The mount point: an absolute path in the container, or a path relative to the sandbox.
   std::string target;
   // The root folder of the volume's disk, or empty if the volume is on the agent's root disk.
@@ -37,7 +37,9 @@ struct PlannedVolume {
   std::string subpath = {};
 
   [[nodiscard]] bool in_sandbox() const { return !target.starts_with('/'); }
-  [[nodiscard]] std::string source() const { return inner.empty() ? folder : folder + "/" + inner; }
+  [[nodiscard]] std::string source() const {
+    return inner_path.empty() ? folder : folder + "/" + inner_path;
+  }
   [[nodiscard]] std::string error(const std::string& why) const {
     return "persistent volume '" + id + "' at '" + target + "': " + why;
   }

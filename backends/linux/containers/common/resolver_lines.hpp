@@ -21,19 +21,19 @@ namespace meseta {
     // `domain` is the older form of `search`.
     return word == "domain" ? std::string_view("search") : word;
   };
-  std::string made;
+  std::string merged;
   while (!text.empty()) {
     const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
     const auto replaces = [&](const std::string& own) {
       return keyword_of(own) == keyword_of(line);
     };
-    if (std::none_of(lines.begin(), lines.end(), replaces)) made.append(line) += '\n';
+    if (std::none_of(lines.begin(), lines.end(), replaces)) merged.append(line) += '\n';
   }
   for (const std::string& line : lines) {
-    if (line != "search .") made += line + "\n";
+    if (line != "search .") merged += line + "\n";
   }
-  return made;
+  return merged;
 }
 
 }  // namespace meseta

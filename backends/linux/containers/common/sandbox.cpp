@@ -30,7 +30,7 @@ std::mutex& members_mutex() {
   return mutex;
 }
 
-fs::path runs_at(const SandboxPlace& place) {
+fs::path runs_folder(const SandboxLocation& place) {
   if (place.framework.empty()) {
     return fs::path(place.work) / kStandaloneSandboxes / encoded_file_name(place.executor) / "runs";
   }
@@ -39,18 +39,18 @@ fs::path runs_at(const SandboxPlace& place) {
          "runs";
 }
 
-std::string or_new(const std::string& container) {
+std::string container_id_or_new(const std::string& container) {
   return container.empty() ? new_secret() : container;
 }
 
-Result<void> give_to_owner(const fs::path& sandbox, const std::optional<Owner>& owner) {
+Result<void> chown_sandbox(const fs::path& sandbox, const std::optional<Owner>& owner) {
   if (!owner || chown(sandbox.c_str(), owner->uid, owner->gid) == 0) return {};
   return refuse("cannot change the owner of the sandbox: " + std::string(strerror(errno)));
 }
 
 // Allows all users to traverse a folder of the agent. A folder that an earlier version of the agent
 // has created may not allow that, because its mode came from that agent's umask.
-void open_passage(const fs::path& folder) {
+void make_traversable(const fs::path& folder) {
   constexpr mode_t kPass = S_IXGRP | S_IXOTH;
   struct stat about {};
   if (stat(folder.c_str(), &about) != 0 || (about.st_mode & kPass) == kPass) return;
@@ -61,16 +61,16 @@ void open_passage(const fs::path& folder) {
 
 // Allows all users to traverse the folders above the sandbox `run`, up to and including the folder
 // `agents`. The mode of --work-dir itself is left to the operator.
-void open_way_to(const fs::path& run) {
+void make_parents_traversable(const fs::path& run) {
   // The number of folders in WORK/slaves/AGENT/frameworks/FRAMEWORK/executors/EXECUTOR/runs.
   constexpr int kDepth = 8;
   std::vector<fs::path> way{run.parent_path()};
   for (int i = 0; i < kDepth; ++i) way.push_back(way.back().parent_path());
   if (way.back().filename() != "agents" || way[kDepth - 2].filename() != "slaves") return;
-  for (const fs::path& folder : way) open_passage(folder);
+  for (const fs::path& folder : way) make_traversable(folder);
 }
 
-Result<void> make_at(const fs::path& run, const std::optional<Owner>& owner) {
+Result<void> make_run_folder(const fs::path& run, const std::optional<Owner>& owner) {
   const fs::path runs = run.parent_path();
   std::error_code error;
   int reason = ENOENT;
@@ -84,7 +84,7 @@ Result<void> make_at(const fs::path& run, const std::optional<Owner>& owner) {
   }
   if (reason != 0)
     return refuse("cannot create the sandbox " + run.string() + ": " + strerror(reason));
-  TRY(give_to_owner(run, owner));
+  TRY(chown_sandbox(run, owner));
   const fs::path latest = runs / "latest";
   fs::remove(latest, error);
   fs::create_directory_symlink(run.filename(), latest, error);
@@ -93,7 +93,7 @@ Result<void> make_at(const fs::path& run, const std::optional<Owner>& owner) {
 
 }  // namespace
 
-SandboxPlace sandbox_place(const std::string& work, const RunTask& run) {
+SandboxLocation sandbox_location(const std::string& work, const RunTask& run) {
   const TaskInfo& task = *run.task;
   const Text& executor = task.executor ? task.executor->name : task.name;
   return {.work = work,
@@ -102,16 +102,16 @@ SandboxPlace sandbox_place(const std::string& work, const RunTask& run) {
           .executor = executor.str()};
 }
 
-Result<std::string> make_sandbox(const SandboxPlace& place, const std::optional<Owner>& owner,
+Result<std::string> make_sandbox(const SandboxLocation& place, const std::optional<Owner>& owner,
                                  const std::string& container) {
-  std::string path = (runs_at(place) / or_new(container)).string();
-  TRY(make_at(path, owner));
-  if (owner) open_way_to(path);
+  std::string path = (runs_folder(place) / container_id_or_new(container)).string();
+  TRY(make_run_folder(path, owner));
+  if (owner) make_parents_traversable(path);
   return path;
 }
 
-std::string new_sandbox_path(const SandboxPlace& place) {
-  return (runs_at(place) / new_secret()).string();
+std::string new_sandbox_path(const SandboxLocation& place) {
+  return (runs_folder(place) / new_secret()).string();
 }
 
 // Only the agent writes to the executor's sandbox, so these paths are safe to follow: no task can
@@ -124,10 +124,10 @@ Result<std::string> make_member_sandbox(const std::string& executor, const std::
   if (fs::exists(executor, error)) {  // The executor's sandbox is in use again, so reset its age.
     fs::last_write_time(executor, fs::file_time_type::clock::now(), error);
   } else
-    TRY(make_at(executor, std::nullopt));
+    TRY(make_run_folder(executor, std::nullopt));
   const fs::path all = fs::path(executor) / kMemberSandboxes;
   const fs::path links = fs::path(executor) / kMemberLinks;
-  const fs::path sandbox = all / or_new(container);
+  const fs::path sandbox = all / container_id_or_new(container);
   const fs::path link = links / encoded_file_name(task);
   fs::create_directory(all, error);
   if (!error) fs::create_directory(links, error);
@@ -140,8 +140,8 @@ Result<std::string> make_member_sandbox(const std::string& executor, const std::
   }
   if (error)
     return refuse("cannot create the sandbox " + sandbox.string() + ": " + error.message());
-  TRY(give_to_owner(sandbox, owner));
-  if (owner) open_way_to(executor);
+  TRY(chown_sandbox(sandbox, owner));
+  if (owner) make_parents_traversable(executor);
   allow_traversal(executor, owner ? owner->uid : geteuid());
   return sandbox.string();
 }
@@ -149,7 +149,7 @@ Result<std::string> make_member_sandbox(const std::string& executor, const std::
 Result<void> make_shared_sandbox(const std::string& path, const std::optional<Owner>& owner) {
   const std::scoped_lock lock(members_mutex());
   if (mkdir(path.c_str(), 0700) == 0 && chmod(path.c_str(), 0777) == 0)
-    return give_to_owner(path, owner);
+    return chown_sandbox(path, owner);
   if (errno == EEXIST) return {};
   return refuse("cannot create the sandbox " + path + ": " + strerror(errno));
 }
@@ -182,7 +182,7 @@ std::string fetch_cache_of(const std::optional<Owner>& owner, const std::string&
   std::error_code error;
   const fs::path all = fs::absolute(cache, error);
   fs::create_directories(all, error);
-  if (owner) open_passage(all);
+  if (owner) make_traversable(all);
   std::string folder = (all / std::to_string(owner ? owner->uid : geteuid())).string();
   if (mkdir(folder.c_str(), 0700) == 0 && owner &&
       lchown(folder.c_str(), owner->uid, owner->gid) != 0) {

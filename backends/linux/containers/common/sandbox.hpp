@@ -33,7 +33,7 @@ namespace meseta {
 
 inline constexpr const char* kStandaloneSandboxes = "containers";
 
-struct SandboxPlace {
+struct SandboxLocation {
   std::string work;
   std::string agent;
   std::string framework;
@@ -79,17 +79,17 @@ struct SandboxOptions {
 
 // Returns the location of the sandboxes for the task in `run`. `work` is the folder of the agent
 // that runs the task.
-[[nodiscard]] SandboxPlace sandbox_place(const std::string& work, const RunTask& run);
+[[nodiscard]] SandboxLocation sandbox_location(const std::string& work, const RunTask& run);
 
 // Creates an empty sandbox and returns its path. The sandbox belongs to `owner`, or to the user of
 // this process if `owner` is nullopt. `container` is the id of the sandbox's container. If it is
 // empty, a new id is generated.
-[[nodiscard]] Result<std::string> make_sandbox(const SandboxPlace& place,
+[[nodiscard]] Result<std::string> make_sandbox(const SandboxLocation& place,
                                                const std::optional<Owner>& owner,
                                                const std::string& container = {});
 
 // Returns the path for a new sandbox, without creating the folder.
-[[nodiscard]] std::string new_sandbox_path(const SandboxPlace& place);
+[[nodiscard]] std::string new_sandbox_path(const SandboxLocation& place);
 
 // The names of the reserved folders in the sandbox of a task group's executor. The folders of
 // volumes that the group's tasks share are created next to them.

@@ -20,7 +20,7 @@ void for_each_executor_folder(const std::string& work,
 
 std::set<std::string> recent_sandboxes(const std::string& work, std::size_t ended_max) {
   namespace fs = std::filesystem;
-  const auto needed = TaskFolder::needs(work);
+  const auto needed = TaskFolder::needed_sandboxes(work);
   std::set<std::string> recent;
   std::set<std::pair<fs::file_time_type, std::string>> ended;
   for_each_executor_folder(work, [&](const std::string& executor) {

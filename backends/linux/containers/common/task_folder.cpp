@@ -18,7 +18,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr const char* kEndsMark = "/ends";
+constexpr const char* kEndsWithAgentMark = "/ends";
 constexpr const char* kSandboxLink = "/sandbox";
 constexpr const char* kContainerizerFile = "/containerizer";
 constexpr const char* kAside = "aside";
@@ -35,7 +35,7 @@ std::vector<TaskFolder> TaskFolder::leftovers(const std::string& work, bool all)
   for (const auto& framework : fs::directory_iterator(work + "/meta", error)) {
     for (const auto& task : fs::directory_iterator(framework, error)) {
       const bool aside = framework.path().filename() == kAside;
-      if (all || aside || fs::is_regular_file(task.path().string() + kEndsMark, error)) {
+      if (all || aside || fs::is_regular_file(task.path().string() + kEndsWithAgentMark, error)) {
         found.push_back(TaskFolder(work, task.path().string()));
       }
     }
@@ -55,12 +55,13 @@ void TaskFolder::drop_copies(const std::string& work) {
   }
 }
 
-bool TaskFolder::Needs::has(const std::string& sandbox) const {
+bool TaskFolder::NeededSandboxes::has(const std::string& sandbox) const {
   const std::string name = container_name(sandbox);
   return own.contains(name) || shared.contains(name);
 }
 
-Result<TaskFolder::Needs> TaskFolder::needs(const std::string& work, Tasks tasks) {
+Result<TaskFolder::NeededSandboxes> TaskFolder::needed_sandboxes(const std::string& work,
+                                                                 Tasks tasks) {
   std::string failure;
   const auto entries = [&](const fs::path& folder) {
     std::error_code error;
@@ -71,15 +72,16 @@ Result<TaskFolder::Needs> TaskFolder::needs(const std::string& work, Tasks tasks
     }
     return all;
   };
-  Needs found;
+  NeededSandboxes found;
   for (const auto& framework : entries(work + "/meta")) {
     for (const auto& task : entries(framework)) {
       if (tasks == Tasks::Running && InitFolder(task.path().string()).status()) continue;
-      const std::vector<std::string> its = TaskFolder(work, task.path().string()).needed();
-      for (const std::string& sandbox : its) {
-        (sandbox == its.front() ? found.own : found.shared).insert(container_name(sandbox));
+      const std::vector<std::string> sandboxes =
+          TaskFolder(work, task.path().string()).sandbox_paths();
+      for (const std::string& sandbox : sandboxes) {
+        (sandbox == sandboxes.front() ? found.own : found.shared).insert(container_name(sandbox));
       }
-      found.groups.insert(executor_sandbox(its.front()));
+      found.groups.insert(executor_sandbox(sandboxes.front()));
     }
   }
   found.groups.erase("");
@@ -92,7 +94,7 @@ bool TaskFolder::exists() const {
   return fs::exists(path_, error);
 }
 
-bool TaskFolder::records(const std::string& path, const std::string& container) {
+bool TaskFolder::belongs_to(const std::string& path, const std::string& container) {
   std::error_code error;
   const std::string sandbox = fs::read_symlink(path + kSandboxLink, error).string();
   if (error) return error != std::errc::no_such_file_or_directory;
@@ -113,7 +115,7 @@ std::string TaskFolder::containerizer() const {
 // The plan is also consulted, for tasks of groups that an earlier version has launched. Their
 // sandbox is next to the executor's sandbox instead of inside it, so only the plan identifies the
 // executor's sandbox.
-std::vector<std::string> TaskFolder::needed() const {
+std::vector<std::string> TaskFolder::sandbox_paths() const {
   const std::string own = sandbox();
   return {own, executor_sandbox(own), InitFolder(path_).plan().parent};
 }
@@ -122,14 +124,14 @@ std::vector<std::string> TaskFolder::needed() const {
 // partial folder, and always knows whether the container should have ended.
 Result<void> TaskFolder::make(const Contents& contents) const {
   std::error_code error;
-  const TaskFolder draft = another();
-  Result<void> made = draft.fill(contents);
+  const TaskFolder draft = new_aside_folder();
+  Result<void> created = draft.fill(contents);
   fault_point("launch: folder drafted");
-  if (made) fs::create_directories(fs::path(path_).parent_path(), error);
-  if (made && !error) fs::rename(draft.path_, path_, error);
-  if (error) made = refuse(path_ + ": " + error.message());
-  if (!made) fs::remove_all(draft.path_, error);
-  return made;
+  if (created) fs::create_directories(fs::path(path_).parent_path(), error);
+  if (created && !error) fs::rename(draft.path_, path_, error);
+  if (error) created = refuse(path_ + ": " + error.message());
+  if (!created) fs::remove_all(draft.path_, error);
+  return created;
 }
 
 Result<void> TaskFolder::fill(const Contents& contents) const {
@@ -140,24 +142,24 @@ Result<void> TaskFolder::fill(const Contents& contents) const {
   if (!error) fs::permissions(path_, fs::perms::owner_all, error);
   if (!error) fs::create_directory_symlink(contents.sandbox, path_ + kSandboxLink, error);
   if (error) return refuse(path_ + ": " + error.message());
-  if (!contents.outlives) end_with_agent();
+  if (!contents.outlives_agent) end_with_agent();
   std::ofstream name(path_ + kContainerizerFile);
   name << contents.containerizer << std::flush;
   return name ? Result<void>() : refuse(path_ + kContainerizerFile + ": cannot be written");
 }
 
-void TaskFolder::end_with_agent() const { std::ofstream(path_ + kEndsMark).flush(); }
+void TaskFolder::end_with_agent() const { std::ofstream(path_ + kEndsWithAgentMark).flush(); }
 
-TaskFolder TaskFolder::another() const {
+TaskFolder TaskFolder::new_aside_folder() const {
   return {work_, work_ + "/meta/" + kAside + "/" + new_secret()};
 }
 
-TaskFolder TaskFolder::put_away() const {
-  TaskFolder away = another();
+TaskFolder TaskFolder::move_aside() const {
+  TaskFolder away = new_aside_folder();
   std::error_code error;
   // Reset the age of the sandboxes before the folder is renamed, because a scan by SandboxGc during
   // the rename can miss the folder in both places.
-  for (const std::string& sandbox : needed()) {
+  for (const std::string& sandbox : sandbox_paths()) {
     fs::last_write_time(sandbox, fs::file_time_type::clock::now(), error);
   }
   fs::create_directories(fs::path(away.path_).parent_path(), error);
@@ -170,7 +172,7 @@ TaskFolder TaskFolder::put_away() const {
 
 void TaskFolder::remove() const {
   std::error_code error;
-  fs::remove_all(put_away().path_, error);
+  fs::remove_all(move_aside().path_, error);
   fault_point("end: folder removed");
 }
 

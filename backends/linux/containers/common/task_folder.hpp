@@ -34,8 +34,9 @@ class TaskFolder {
   static void drop_copies(const std::string& work);
   // Needs lists the sandboxes that may still be needed by the tasks that have a task folder. `own`
   // and `shared` hold names instead of paths, because an earlier agent process may have used
-  // another path to the work folder. needs() returns an error if it cannot read all task folders.
-  struct Needs {
+  // another path to the work folder. needed_sandboxes() returns an error if it cannot read all task
+  // folders.
+  struct NeededSandboxes {
     std::set<std::string> own;
     std::set<std::string> shared;  // The names of the sandboxes of task group executors.
     // The paths of the executor sandboxes that contain sandboxes of tasks.
@@ -44,11 +45,12 @@ class TaskFolder {
     [[nodiscard]] bool has(const std::string& sandbox) const;
   };
   enum class Tasks { All, Running };
-  [[nodiscard]] static Result<Needs> needs(const std::string& work, Tasks tasks = Tasks::All);
+  [[nodiscard]] static Result<NeededSandboxes> needed_sandboxes(const std::string& work,
+                                                                Tasks tasks = Tasks::All);
   // Returns true if the task folder at `path` belongs to `container`, or if an error prevents the
   // check. A task folder is created before its container and removed after it, and a later task can
   // reuse the path.
-  [[nodiscard]] static bool records(const std::string& path, const std::string& container);
+  [[nodiscard]] static bool belongs_to(const std::string& path, const std::string& container);
 
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] const std::string& work() const { return work_; }
@@ -63,26 +65,27 @@ class TaskFolder {
   struct Contents {
     std::string sandbox;
     std::string containerizer;
-    bool outlives = false;  // True if the container keeps running when the agent's process ends.
+    bool outlives_agent =
+        false;  // True if the container keeps running when the agent's process ends.
   };
   [[nodiscard]] Result<void> make(const Contents& contents) const;
 
   // Records that the container ends with the agent's process, even if the folder was created with
-  // `outlives`.
+  // `outlives_agent`.
   void end_with_agent() const;
   // Moves the folder aside and returns the moved folder, so that a task of the same name can be
   // launched during the removal. Also resets the age of the task's sandbox.
-  [[nodiscard]] TaskFolder put_away() const;
+  [[nodiscard]] TaskFolder move_aside() const;
   // Removes the folder. Everything else of the container must already have been removed.
   void remove() const;
 
  private:
   TaskFolder(std::string work, std::string path) : work_(std::move(work)), path_(std::move(path)) {}
   // Returns a TaskFolder with a new random path in `meta/aside`. The folder is not created.
-  [[nodiscard]] TaskFolder another() const;
+  [[nodiscard]] TaskFolder new_aside_folder() const;
   // Returns the paths of the sandboxes that the task may still need, its own sandbox first. Some of
   // the paths can be empty.
-  [[nodiscard]] std::vector<std::string> needed() const;
+  [[nodiscard]] std::vector<std::string> sandbox_paths() const;
   [[nodiscard]] Result<void> fill(const Contents& contents) const;
 
   std::string work_;

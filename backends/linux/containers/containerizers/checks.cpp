@@ -24,7 +24,7 @@ namespace {
 
 // How long a check command may continue after its timeout, or after it was asked to end. A command
 // that runs longer is stuck, for example because it received SIGSTOP, and is killed.
-constexpr Duration kStuck = seconds(5);
+constexpr Duration kStuckTimeout = seconds(5);
 
 void kill_with_children(int pid) {
   const std::string process = "/proc/" + std::to_string(pid) + "/task/" + std::to_string(pid);
@@ -72,22 +72,23 @@ void Checks::begin(int init, const api::Check& check, Duration timeout,
         }
         return spawn.run(arguments, wrapped_variables(variables));
       });
-  const std::uint64_t number = ++begun_;
+  const std::uint64_t number = ++last_number_;
   commands_[number] = {
       .init = init, .timeout = timeout, .start = work->get_future(), .answer = std::move(answer)};
   reactor_.run_in_background(
-      Reactor::BackgroundQueue::General, [work] { (*work)(); }, [this, number] { begun(number); });
+      Reactor::BackgroundQueue::General, [work] { (*work)(); },
+      [this, number] { on_started(number); });
 }
 
-void Checks::begun(std::uint64_t number) {
+void Checks::on_started(std::uint64_t number) {
   const auto found = commands_.find(number);
   if (found == commands_.end()) return;
   Command& command = found->second;
   const Result<int> pid = command.start.get();
   if (!pid) return finish(number, std::nullopt);
   command.pid = *pid;
-  if (command.ended) ask_to_end(number);
-  if (command.timeout > Duration{}) kill_after(command.timeout + kStuck, number);
+  if (command.ended) request_stop(number);
+  if (command.timeout > Duration{}) kill_after(command.timeout + kStuckTimeout, number);
   reactor_.when_exited(command.pid, [this, number, pid = command.pid] {
     if (!commands_.contains(number)) return;
     int status = 0;
@@ -96,9 +97,9 @@ void Checks::begun(std::uint64_t number) {
   });
 }
 
-void Checks::ask_to_end(std::uint64_t number) {
+void Checks::request_stop(std::uint64_t number) {
   ::kill(commands_.at(number).pid, SIGQUIT);
-  kill_after(kStuck, number);
+  kill_after(kStuckTimeout, number);
 }
 
 void Checks::kill_after(Duration span, std::uint64_t number) {
@@ -110,10 +111,10 @@ void Checks::kill_after(Duration span, std::uint64_t number) {
 
 void Checks::finish(std::uint64_t number, std::optional<std::int32_t> value) {
   const auto command = commands_.extract(number);
-  const Command& its = command.mapped();
-  if (its.answer) its.answer(value);
+  const Command& finished = command.mapped();
+  if (finished.answer) finished.answer(value);
   // The container may have more check commands to wait for.
-  if (its.ended) end(its.init, its.ended);
+  if (finished.ended) end(finished.init, finished.ended);
 }
 
 std::map<std::uint64_t, Checks::Command>::iterator Checks::first_of(int init) {
@@ -124,20 +125,21 @@ std::map<std::uint64_t, Checks::Command>::iterator Checks::first_of(int init) {
 void Checks::end(int init, std::function<void()> ended) {
   const auto command = first_of(init);
   if (command == commands_.end()) return ended();
-  if (command->second.pid != 0) ask_to_end(command->first);
+  if (command->second.pid != 0) request_stop(command->first);
   command->second.answer = nullptr;
   command->second.ended = std::move(ended);
 }
 
 void Checks::end_now(int init) {
   for (auto command = first_of(init); command != commands_.end(); command = first_of(init)) {
-    Command& its = command->second;
-    if (its.start.valid()) its.pid = its.start.get().value_or(0);
-    if (its.pid != 0) {
-      ::kill(its.pid, SIGQUIT);
-      const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kStuck.ns);
-      while (waitpid(its.pid, nullptr, WNOHANG) == 0) {
-        if (std::chrono::steady_clock::now() > end) kill_with_children(its.pid);
+    Command& running = command->second;
+    if (running.start.valid()) running.pid = running.start.get().value_or(0);
+    if (running.pid != 0) {
+      ::kill(running.pid, SIGQUIT);
+      const auto end =
+          std::chrono::steady_clock::now() + std::chrono::nanoseconds(kStuckTimeout.ns);
+      while (waitpid(running.pid, nullptr, WNOHANG) == 0) {
+        if (std::chrono::steady_clock::now() > end) kill_with_children(running.pid);
         std::this_thread::sleep_for(std::chrono::milliseconds(1));
       }
     }

@@ -50,16 +50,16 @@ class Checks {
     std::function<void()> ended;
   };
 
-  void ask_to_end(std::uint64_t number);
+  void request_stop(std::uint64_t number);
   void kill_after(Duration span, std::uint64_t number);
-  void begun(std::uint64_t number);
+  void on_started(std::uint64_t number);
   void finish(std::uint64_t number, std::optional<std::int32_t> value);
   [[nodiscard]] std::map<std::uint64_t, Command>::iterator first_of(int init);
 
   Reactor& reactor_;
   std::string program_;
   std::map<std::uint64_t, Command> commands_;
-  std::uint64_t begun_ = 0;
+  std::uint64_t last_number_ = 0;
 };
 
 }  // namespace meseta

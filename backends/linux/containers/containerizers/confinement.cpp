@@ -146,7 +146,7 @@ std::mutex& closing_mutex() {
 }
 
 // Returns true if close_folder() has closed `folder` to other users. A closed folder is marked by
-// the sticky bit, which tells open_passage() not to open it again.
+// the sticky bit, which tells make_traversable() not to open it again.
 bool is_closed(const std::filesystem::path& folder) {
   struct stat about {};
   return stat(folder.c_str(), &about) == 0 && (about.st_mode & S_ISVTX) != 0;
@@ -179,7 +179,7 @@ Result<void> check_disk_is_hidden(const PlannedVolume& volume) {
 // host path. A user of an image gets no access, since its uid can belong to an unrelated user of
 // the machine.
 Result<void> hide_sandbox(const ContainerConfig& container) {
-  const bool passes = container.owner && container.wants.image.empty();
+  const bool passes = container.owner && container.spec.image.empty();
   const auto above = std::filesystem::path(container.sandbox).parent_path();
   const std::scoped_lock lock(closing_mutex());
   if (container.parent.empty()) return passes ? Result<void>() : close_folder(above);
@@ -222,7 +222,7 @@ Result<void> confine(ContainerPlan& plan, std::uint64_t added) {
 }
 
 Result<void> hide_other_sandboxes(const ContainerConfig& container, ContainerPlan& plan) {
-  if (!container.wants.confined || !container.wants.image.empty() || geteuid() != 0) return {};
+  if (!container.spec.confined || !container.spec.image.empty() || geteuid() != 0) return {};
   namespace fs = std::filesystem;
   using Mount = ContainerPlan::Mount;
   constexpr std::uint64_t kBytesOfMountPoints = 64U << 10U;
@@ -267,9 +267,9 @@ Result<void> hide_volume(const PlannedVolume& volume, const api::Container& want
 
 Result<void> hide_files(const ContainerConfig& container) {
   if (geteuid() != 0) return {};
-  if (container.wants.confined) TRY(hide_sandbox(container));
-  for (const PlannedVolume& volume : container.places)
-    TRY(hide_volume(volume, container.wants, container.owner));
+  if (container.spec.confined) TRY(hide_sandbox(container));
+  for (const PlannedVolume& volume : container.volume_mounts)
+    TRY(hide_volume(volume, container.spec, container.owner));
   return {};
 }
 

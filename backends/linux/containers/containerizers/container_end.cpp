@@ -61,7 +61,7 @@ ContainerSteps remove_ended(const TaskFolder& task, const Isolation& isolation) 
   ContainerSteps steps = remove_container(plan);
   if (!has_status) steps = {};
   if (!plan.modules.empty()) {
-    static_cast<void>(steps.take("modules", [&] { return isolation.clean_up(plan); }));
+    static_cast<void>(steps.run_step("modules", [&] { return isolation.clean_up(plan); }));
   }
   fault_point("end: container removed");
   task.remove();

@@ -26,13 +26,13 @@ struct Preparation {
   enum class Answer : std::uint8_t {
     Accepted,
     // This containerizer lacks a feature that the task asks for. Another containerizer may have it.
-    PassedOn,
+    Unsupported,
     // The task is not allowed to have what it asks for, so no other containerizer is tried.
     Refused,
   };
   Answer answer = Answer::Accepted;
-  std::string why;  // The reason why the container was not accepted.
-  std::any plan;    // The containerizer's plan for the container, which is passed to launch().
+  std::string reason;  // The reason why the container was not accepted.
+  std::any plan;       // The containerizer's plan for the container, which is passed to launch().
 };
 
 struct ContainerLaunch {

@@ -121,7 +121,7 @@ class Containerizer {
   virtual void destroy_now(const TaskFolder& folder) const = 0;
   // Removes the containers of the agent in `work` that have no task folder, because their removal
   // failed when the folder was removed. Any thread may call this function.
-  virtual void sweep(const std::string& /*work*/) const {}
+  virtual void remove_orphans(const std::string& /*work*/) const {}
   // Stops tracking the container because the agent's process is ending. No callback is called
   // afterwards. The container keeps running, and a launch that has begun is completed. Returns when
   // the next agent process would be able to recover the container.

@@ -30,7 +30,7 @@ constexpr const char* kExpected =
 
 // Returns the path of the program `name`, which is installed in the same folder as meseta-init
 // (`init`).
-std::string beside(const std::string& init, const char* name) {
+std::string sibling_program(const std::string& init, const char* name) {
   return init.substr(0, init.rfind('/') + 1) + name;
 }
 
@@ -59,31 +59,31 @@ bool runs_type(const Containerizer& containerizer, const api::Container& wants) 
 Preparation prepare_by(const Containerizer& containerizer, const ContainerConfig& container,
                        const api::fields::UnmetFields& fields) {
   const api::fields::Column column = column_of(containerizer);
-  if (const auto met = fields.check(column); !met && runs_type(containerizer, container.wants)) {
-    return {.answer = Preparation::Answer::PassedOn, .why = met.error().message};
+  if (const auto met = fields.check(column); !met && runs_type(containerizer, container.spec)) {
+    return {.answer = Preparation::Answer::Unsupported, .reason = met.error().message};
   }
   Preparation preparation = containerizer.prepare(container);
   // The `process` containerizer passed the task on because an isolator is missing. Adding the
   // isolator to --isolation would not be enough, so the message also names the containerizer.
   if (column == api::fields::Column::Process &&
-      preparation.answer == Preparation::Answer::PassedOn &&
-      check_beyond_isolators(container.wants)) {
-    preparation.why += ", and --containerizers=mesos";
+      preparation.answer == Preparation::Answer::Unsupported &&
+      check_beyond_isolators(container.spec)) {
+    preparation.reason += ", and --containerizers=mesos";
   }
   return preparation;
 }
 
 // Returns an error if the container asks for the agent's PID namespace. A task of a task group may
 // set `share_pid_namespace`, because it then asks for its executor's namespace.
-Result<void> check_leaves_agent_pid_namespace(const ContainerConfig& container) {
+Result<void> check_no_agent_pid_namespace(const ContainerConfig& container) {
   const auto not_allowed = [](const std::string& field) {
     return refuse(field +
                   ": this agent does not share its PID namespace, as it has "
                   "--disallow-sharing-agent-pid-namespace");
   };
-  if (container.wants.share_pid_namespace && container.parent.empty())
+  if (container.spec.share_pid_namespace && container.parent.empty())
     return not_allowed("container.linux_info.share_pid_namespace");
-  for (const auto& [name, value] : container.wants.docker.parameters) {
+  for (const auto& [name, value] : container.spec.docker.parameters) {
     // Any value is refused, because it can also name another container, which may be in the agent's
     // PID namespace.
     if (name == "pid" && !value.empty()) return not_allowed("container.docker.parameters: 'pid'");
@@ -145,36 +145,38 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   const DockerOptions engine = with_isolation(docker, isolation, options);
   return [tried, isolations = std::array{*std::move(mesos), *std::move(process)}, options, engine](
              Reactor& reactor, const std::string& init) {
-    auto made = std::make_shared<Containerizers>();
-    made->isolates_gpus_ = engine.gpus != nullptr;
-    made->limits_disk_ = engine.volume_quota != nullptr && options.disk_enforced;
-    made->of_mesos_ = isolations[0];
-    made->of_process_ = isolations[1];
-    made->default_container_ = options.otherwise;
-    made->refuses_agent_pid_namespace_ = options.refuses_agent_pid_namespace;
-    made->named_volumes_ = options.named_volumes;
+    auto containerizers = std::make_shared<Containerizers>();
+    containerizers->isolates_gpus_ = engine.gpus != nullptr;
+    containerizers->limits_disk_ = engine.volume_quota != nullptr && options.disk_enforced;
+    containerizers->mesos_isolation_ = isolations[0];
+    containerizers->process_isolation_ = isolations[1];
+    containerizers->default_container_ = options.default_container;
+    containerizers->refuses_agent_pid_namespace_ = options.refuses_agent_pid_namespace;
+    containerizers->named_volumes_ = options.named_volumes;
     for (std::size_t i = 0; i < isolations.size(); ++i) {
-      made->all_.push_back(
+      containerizers->all_.push_back(
           std::make_unique<InitContainerizer>(reactor, kNames[i], init, isolations[i]));
     }
-    made->all_.push_back(
-        std::make_unique<DockerContainerizer>(reactor, beside(init, kDockerKeeper), engine));
-    made->sweeps_ = std::find(tried.begin(), tried.end(), kDocker) != tried.end();
-    for (const auto& [name, its] : options.containerizers) {
+    containerizers->all_.push_back(std::make_unique<DockerContainerizer>(
+        reactor, sibling_program(init, kDockerKeeper), engine));
+    containerizers->removes_orphans_ =
+        std::find(tried.begin(), tried.end(), kDocker) != tried.end();
+    for (const auto& [name, plugin] : options.containerizers) {
       const Cgroups cgroups(read_file("/proc/self/mountinfo").value_or(""), options.cgroups_root,
                             options.cgroup_home);
-      made->all_.push_back(
-          std::make_unique<ModuleContainerizer>(reactor, name, init, its, cgroups));
+      containerizers->all_.push_back(
+          std::make_unique<ModuleContainerizer>(reactor, name, init, plugin, cgroups));
     }
-    for (const std::string& name : tried) made->tried_.push_back(&made->named(name));
-    return made;
+    for (const std::string& name : tried)
+      containerizers->enabled_.push_back(&containerizers->named(name));
+    return containerizers;
   };
 }
 
 Containerizers::Factory Containerizers::plain_processes() { return *make("process", "", {}); }
 
 Result<void> Containerizers::check_programs(const std::string& names, const std::string& init) {
-  const std::string keeper = beside(init, kDockerKeeper);
+  const std::string keeper = sibling_program(init, kDockerKeeper);
   const bool needed = ("," + names + ",").find(",docker,") != std::string::npos;
   if (!needed || access(keeper.c_str(), X_OK) == 0) return {};
   return refuse("--containerizers: docker needs " + keeper +
@@ -184,33 +186,36 @@ Result<void> Containerizers::check_programs(const std::string& names, const std:
 Result<Containerizers::Accepted> Containerizers::prepare(
     const ContainerConfig& container, const api::fields::UnmetFields& fields) const {
   TRY(fields.check());
-  if (!container.wants.problem.empty()) return refuse(container.wants.problem);
-  if (refuses_agent_pid_namespace_) TRY(check_leaves_agent_pid_namespace(container));
+  if (!container.spec.problem.empty()) return refuse(container.spec.problem);
+  if (refuses_agent_pid_namespace_) TRY(check_no_agent_pid_namespace(container));
   std::string why;
-  for (Containerizer* const each : tried_) {
+  for (Containerizer* const each : enabled_) {
     Preparation preparation = prepare_by(*each, container, fields);
     if (preparation.answer == Preparation::Answer::Accepted) {
       return Accepted{each, std::move(preparation.plan)};
     }
-    why.append(why.empty() ? "" : "; ").append(each->name()).append(": ").append(preparation.why);
+    why.append(why.empty() ? "" : "; ")
+        .append(each->name())
+        .append(": ")
+        .append(preparation.reason);
     if (preparation.answer == Preparation::Answer::Refused) break;
   }
   return refuse(why);
 }
 
-const Containerizer* Containerizers::foresee(const ContainerConfig& container,
+const Containerizer* Containerizers::predict(const ContainerConfig& container,
                                              const api::fields::UnmetFields& fields) const {
   using api::fields::Column;
   const Containerizer* module = nullptr;
   // The fallback for a container with volumes. A containerizer that cannot mount volumes may still
   // accept it, because some volumes become symbolic links once the sandbox exists.
   const Containerizer* linking = nullptr;
-  for (const Containerizer* const each : tried_) {
+  for (const Containerizer* const each : enabled_) {
     const Column column = column_of(*each);
-    if (!runs_type(*each, container.wants) || !fields.check(column)) continue;
-    if (linking == nullptr && !container.wants.volumes.empty()) linking = each;
-    if (column == Column::Mesos && !of_mesos_->check(container.wants)) continue;
-    if (column == Column::Process && !of_process_->check(container.wants)) continue;
+    if (!runs_type(*each, container.spec) || !fields.check(column)) continue;
+    if (linking == nullptr && !container.spec.volumes.empty()) linking = each;
+    if (column == Column::Mesos && !mesos_isolation_->check(container.spec)) continue;
+    if (column == Column::Process && !process_isolation_->check(container.spec)) continue;
     if (column != Column::Module) return module == nullptr ? each : nullptr;
     // It does not matter which module is chosen, because all modules give the same warnings.
     module = each;
@@ -231,12 +236,12 @@ std::vector<std::string> Containerizers::warnings(const Containerizer& chosen,
     all.emplace_back(
         "resources: disk is only counted: a Docker container's sandbox has no size limit");
   if (chosen.name() != kMesos) return all;
-  for (std::string& text : of_mesos_->warnings(container)) all.push_back(std::move(text));
+  for (std::string& text : mesos_isolation_->warnings(container)) all.push_back(std::move(text));
   return all;
 }
 
-void Containerizers::sweep(const std::string& work) const {
-  for (const Containerizer* const each : tried_) each->sweep(work);
+void Containerizers::remove_orphans(const std::string& work) const {
+  for (const Containerizer* const each : enabled_) each->remove_orphans(work);
 }
 
 Containerizer& Containerizers::of(const TaskFolder& folder) const {

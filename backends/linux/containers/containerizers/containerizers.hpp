@@ -58,7 +58,7 @@ class Containerizers {
                                          const api::fields::UnmetFields& fields = {}) const;
   // Predicts which containerizer prepare() will choose. Returns null if no containerizer fits, or
   // if the choice depends on the decision of a module.
-  [[nodiscard]] const Containerizer* foresee(const ContainerConfig& container,
+  [[nodiscard]] const Containerizer* predict(const ContainerConfig& container,
                                              const api::fields::UnmetFields& fields) const;
   // Returns a warning for each thing that the container asks for and that `chosen` ignores. The
   // container does not need to have a sandbox yet.
@@ -68,10 +68,10 @@ class Containerizers {
   [[nodiscard]] services::Abilities abilities() const;
   // Returns the containerizer that runs the container recorded in `folder`.
   [[nodiscard]] Containerizer& of(const TaskFolder& folder) const;
-  // Returns true if sweep() has anything to do, which is only the case if the `docker`
-  // containerizer is enabled. See Containerizer::sweep().
-  [[nodiscard]] bool sweeps() const { return sweeps_; }
-  void sweep(const std::string& work) const;
+  // Returns true if remove_orphans() has anything to do, which is only the case if the `docker`
+  // containerizer is enabled. See Containerizer::remove_orphans().
+  [[nodiscard]] bool removes_orphans() const { return removes_orphans_; }
+  void remove_orphans(const std::string& work) const;
   [[nodiscard]] const NamedVolumeOptions& named_volumes() const { return named_volumes_; }
   // Returns the container description for tasks that have none of their own.
   [[nodiscard]] const api::Container& default_container() const { return default_container_; }
@@ -80,14 +80,14 @@ class Containerizers {
   [[nodiscard]] Containerizer& named(const std::string& name) const;
 
   std::vector<std::unique_ptr<Containerizer>> all_;
-  std::vector<Containerizer*> tried_;
+  std::vector<Containerizer*> enabled_;
   NamedVolumeOptions named_volumes_;
-  std::shared_ptr<const Isolation> of_mesos_;
-  std::shared_ptr<const Isolation> of_process_;
+  std::shared_ptr<const Isolation> mesos_isolation_;
+  std::shared_ptr<const Isolation> process_isolation_;
   api::Container default_container_;
   bool isolates_gpus_ = false;
   bool limits_disk_ = false;
-  bool sweeps_ = false;
+  bool removes_orphans_ = false;
   bool refuses_agent_pid_namespace_ = false;
 };
 

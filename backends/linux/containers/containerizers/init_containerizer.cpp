@@ -25,7 +25,7 @@ namespace {
 // How long meseta-init may take beyond the expected time, for example after the grace period of a
 // kill. A meseta-init that takes longer is stuck, perhaps because it received SIGSTOP. It is
 // killed, and the agent then stops the container itself.
-constexpr Duration kPatience = seconds(5);
+constexpr Duration kInitSlack = seconds(5);
 
 // Kills a meseta-init that is stuck and has not written its pid yet. The process is found by its
 // first argument, which is the path of `folder`.
@@ -40,8 +40,8 @@ void kill_init_of(const InitFolder& folder) {
 // Waits for the pid that meseta-init writes to `folder` soon after its start. Returns nullopt if
 // meseta-init has ended.
 std::optional<int> await_pid(const InitFolder& folder) {
-  const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kPatience.ns);
-  while (folder.attended()) {
+  const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kInitSlack.ns);
+  while (folder.has_live_init()) {
     if (const auto pid = folder.pid()) return pid;
     if (std::chrono::steady_clock::now() > end) kill_init_of(folder);
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
@@ -51,7 +51,7 @@ std::optional<int> await_pid(const InitFolder& folder) {
 
 // Tells the meseta-init `pid` to stop its container. meseta-init enforces the grace period itself,
 // even if the agent has exited by then.
-void ask_to_end(int pid, Duration grace) {
+void request_stop(int pid, Duration grace) {
   constexpr std::int64_t kMost = std::numeric_limits<int>::max();
   const sigval span{.sival_int = static_cast<int>(std::min(grace / milliseconds(1), kMost))};
   sigqueue(pid, grace > Duration{} ? SIGTERM : SIGQUIT, span);
@@ -72,8 +72,9 @@ Preparation InitContainerizer::prepare(const ContainerConfig& container) const {
   using Answer = Preparation::Answer;
   auto plan = isolation_->prepare(container);
   if (plan) return {.plan = *std::move(plan)};
-  const bool lacking = !isolation_->check(container.wants);
-  return {.answer = lacking ? Answer::PassedOn : Answer::Refused, .why = plan.error().message};
+  const bool lacking = !isolation_->check(container.spec);
+  return {.answer = lacking ? Answer::Unsupported : Answer::Refused,
+          .reason = plan.error().message};
 }
 
 void InitContainerizer::launch(ContainerLaunch launch, std::any plan, Callbacks callbacks) {
@@ -85,53 +86,54 @@ void InitContainerizer::launch(ContainerLaunch launch, std::any plan, Callbacks 
                       .steps = steps};
   const auto start = std::make_shared<InitStart>(
       InitStart{init_, std::move(launch), std::any_cast<ContainerPlan>(std::move(plan))});
-  begin(id, std::move(container), [start, steps, isolation = isolation_] {
-    return steps->take("launch", [&] { return start->run(*isolation); });
+  track(id, std::move(container), [start, steps, isolation = isolation_] {
+    return steps->run_step("launch", [&] { return start->run(*isolation); });
   });
 }
 
 void InitContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
-  const InitFolder its(folder.path());
-  Container container{.folder = its,
+  const InitFolder init_folder(folder.path());
+  Container container{.folder = init_folder,
                       .sandbox = folder.sandbox(),
                       .callbacks = std::move(callbacks),
                       .steps = std::make_shared<ContainerSteps>()};
   // Read the addresses at once, because the agent may report the task to the master before
   // meseta-init is found.
   container.recovered = true;
-  container.ip = its.address();
-  container.ip6 = docker_ip6(its.path(), container.ip);
-  container.cni = joined_networks(its.plan());
-  begin(folder.container(), std::move(container),
-        [its]() -> Found { return InitStart::Process{.pid = await_pid(its).value_or(0)}; });
+  container.ip = init_folder.address();
+  container.ip6 = docker_ip6(init_folder.path(), container.ip);
+  container.cni = joined_networks(init_folder.plan());
+  track(folder.container(), std::move(container), [init_folder]() -> InitResult {
+    return InitStart::Process{.pid = await_pid(init_folder).value_or(0)};
+  });
 }
 
-void InitContainerizer::begin(const std::string& id, Container container,
-                              std::function<Found()> find_init) {
-  const auto work = std::make_shared<std::packaged_task<Found()>>(std::move(find_init));
+void InitContainerizer::track(const std::string& id, Container container,
+                              std::function<InitResult()> find_init) {
+  const auto work = std::make_shared<std::packaged_task<InitResult()>>(std::move(find_init));
   container.init = work->get_future();
   containers_.insert_or_assign(id, std::move(container));
   reactor_.run_in_background(
-      Reactor::BackgroundQueue::General, [work] { (*work)(); }, [this, id] { begun(id); });
+      Reactor::BackgroundQueue::General, [work] { (*work)(); }, [this, id] { on_init_found(id); });
 }
 
-void InitContainerizer::begun(const std::string& id) {
+void InitContainerizer::on_init_found(const std::string& id) {
   const auto found = containers_.find(id);
   if (found == containers_.end() || !found->second.init.valid()) return;
-  Container& its = found->second;
-  const Found init = its.init.get();
-  its.callbacks.progress(*its.steps);
+  Container& container = found->second;
+  const InitResult init = container.init.get();
+  container.callbacks.progress(*container.steps);
   if (!init) {
     return finish(id, {.how = ContainerEnd::How::Unlaunchable, .message = init.error().message});
   }
-  if (init->pid == 0) return ended(id, false);
-  its.pid = init->pid;
-  its.reporting = init->report >= 0;
-  if (its.grace) ask_to_end(init->pid, *its.grace);
-  if (its.reporting) {
+  if (init->pid == 0) return on_ended(id, false);
+  container.pid = init->pid;
+  container.report_pending = init->report >= 0;
+  if (container.grace) request_stop(init->pid, *container.grace);
+  if (container.report_pending) {
     read_report(id, init->report);
   } else {
-    reconnect(id, its.pid, its.folder.plan());
+    reconnect(id, container.pid, container.folder.plan());
     await_program(id, init->pid);
   }
   watch(id, init->pid);
@@ -140,56 +142,56 @@ void InitContainerizer::begun(const std::string& id) {
 // Polls until the program of a recovered container has started. The container's meseta-init may
 // still be pulling the image.
 void InitContainerizer::await_program(const std::string& id, int pid) {
-  Container* const its = find(id, pid);
-  if (its == nullptr) return;
-  if (its->folder.runs()) return started(id, *its);
+  Container* const container = find(id, pid);
+  if (container == nullptr) return;
+  if (container->folder.has_program_started()) return on_started(id, *container);
   reactor_.after(milliseconds(100), [this, id, pid] { await_program(id, pid); });
 }
 
 void InitContainerizer::read_report(const std::string& id, int report) {
   reactor_.read_once(report, [this, id, pid = containers_.at(id).pid](std::string_view text) {
-    Container* const its = find(id, pid);
-    if (its == nullptr || !its->reporting) return;
-    its->reporting = false;
+    Container* const container = find(id, pid);
+    if (container == nullptr || !container->report_pending) return;
+    container->report_pending = false;
     ContainerSteps steps;
-    const bool runs = steps.read(text);
-    its->callbacks.progress(steps);
-    if (runs) started(id, *its);
-    if (its->over) ended(id, true);
+    const bool runs = steps.parse_report(text);
+    container->callbacks.progress(steps);
+    if (runs) on_started(id, *container);
+    if (container->has_ended) on_ended(id, true);
   });
 }
 
 // Connects a Docker container to the private network in the background. The container's program
 // waits until that is done.
-void InitContainerizer::connect_docker(const std::string& id, Container& its) {
+void InitContainerizer::connect_docker(const std::string& id, Container& container) {
   const auto connected = std::make_shared<Result<void>>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
-      [isolation = isolation_, plan = its.folder.plan(), connected] {
+      [isolation = isolation_, plan = container.folder.plan(), connected] {
         *connected = isolation->reconnect(plan);
       },
-      [this, id, pid = its.pid, connected] {
+      [this, id, pid = container.pid, connected] {
         Container* const still = find(id, pid);
         if (still == nullptr) return;
         still->connected = true;
-        if (*connected) return started(id, *still);
+        if (*connected) return on_started(id, *still);
         still->limitation = {StatusReason::ContainerLaunchFailed, connected->error().message};
         ::kill(pid, SIGQUIT);
       });
 }
 
-void InitContainerizer::started(const std::string& id, Container& its) {
-  its.network = its.folder.network();
-  const ContainerPlan plan = its.network.empty() ? ContainerPlan() : its.folder.plan();
-  if (!plan.network.private_address.empty() && !plan.docker.socket.empty() && !its.connected)
-    return connect_docker(id, its);
-  watch_limits(id, its);
-  watch_ports(id, its);
-  its.ip = its.folder.address();
-  its.ip6 = docker_ip6(its.folder.path(), its.ip);
-  its.private_address = plan.network.private_address;
-  if (!its.network.empty()) its.cni = joined_networks(plan);
-  its.callbacks.started();
+void InitContainerizer::on_started(const std::string& id, Container& container) {
+  container.network = container.folder.network();
+  const ContainerPlan plan = container.network.empty() ? ContainerPlan() : container.folder.plan();
+  if (!plan.network.private_address.empty() && !plan.docker.socket.empty() && !container.connected)
+    return connect_docker(id, container);
+  watch_limits(id, container);
+  watch_ports(id, container);
+  container.ip = container.folder.address();
+  container.ip6 = docker_ip6(container.folder.path(), container.ip);
+  container.private_address = plan.network.private_address;
+  if (!container.network.empty()) container.cni = joined_networks(plan);
+  container.callbacks.started();
 }
 
 InitContainerizer::Container* InitContainerizer::find(const std::string& id, int pid) {
@@ -199,13 +201,13 @@ InitContainerizer::Container* InitContainerizer::find(const std::string& id, int
 
 // Starts watching the limits that do not stop the container by themselves, and stops the container
 // when it exceeds one of them.
-void InitContainerizer::watch_limits(const std::string& id, Container& its) {
-  const ContainerPlan plan = its.folder.plan();
-  const int pid = its.pid;
-  its.counts = isolation_->count(plan);
+void InitContainerizer::watch_limits(const std::string& id, Container& tracked) {
+  const ContainerPlan plan = tracked.folder.plan();
+  const int pid = tracked.pid;
+  tracked.perf_counters = isolation_->start_sampling(plan);
   const auto interval = milliseconds(static_cast<std::int64_t>(plan.inspection_ms));
   if (interval > Duration{}) inspect(id, pid, interval);
-  const int alarm = isolation_->alarm(plan);
+  const int alarm = isolation_->alarm_descriptor(plan);
   if (alarm < 0) return;
   const auto passed = [this, id, pid] {
     Container* const container = find(id, pid);
@@ -240,14 +242,16 @@ void InitContainerizer::inspect(const std::string& id, int pid, Duration interva
   });
 }
 
-void InitContainerizer::watch_ports(const std::string& id, const Container& its) {
-  ports_.add(its.pid, its.folder, [this, id, pid = its.pid](const Limitation& why, bool enforced) {
-    Container* const still = find(id, pid);
-    if (still == nullptr) return;
-    if (!enforced) return still->callbacks.progress({.list = {{"ports", {}, why.message}}});
-    still->limitation = why;
-    ::kill(pid, SIGQUIT);
-  });
+void InitContainerizer::watch_ports(const std::string& id, const Container& container) {
+  ports_.add(container.pid, container.folder,
+             [this, id, pid = container.pid](const Limitation& why, bool enforced) {
+               Container* const still = find(id, pid);
+               if (still == nullptr) return;
+               if (!enforced)
+                 return still->callbacks.progress({.list = {{"ports", {}, why.message}}});
+               still->limitation = why;
+               ::kill(pid, SIGQUIT);
+             });
 }
 
 void InitContainerizer::watch(const std::string& id, int pid) {
@@ -258,26 +262,26 @@ void InitContainerizer::watch(const std::string& id, int pid) {
       // This call fails harmlessly for a recovered meseta-init, which is not a child of this
       // process.
       waitpid(pid, nullptr, WNOHANG);
-      Container* const its = find(id, pid);
-      if (its == nullptr) return;
-      its->over = true;
-      if (!its->reporting) ended(id, true);
+      Container* const container = find(id, pid);
+      if (container == nullptr) return;
+      container->has_ended = true;
+      if (!container->report_pending) on_ended(id, true);
     });
   });
 }
 
 // Reads how the container ended, and reports that to all callers of wait(). `seen` is true if this
 // process has seen meseta-init running. If it is false, the container may never have existed.
-void InitContainerizer::ended(const std::string& id, bool seen) {
-  Container& its = containers_.at(id);
+void InitContainerizer::on_ended(const std::string& id, bool seen) {
+  Container& container = containers_.at(id);
   // Forget the pid, because another process may soon reuse it.
-  const int init = std::exchange(its.pid, 0);
+  const int init = std::exchange(container.pid, 0);
   ports_.remove(init);
   const auto end = std::make_shared<ContainerEnd>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
-      [isolation = isolation_, folder = its.folder, sandbox = its.sandbox, alarmed = its.alarmed,
-       init, seen, end] {
+      [isolation = isolation_, folder = container.folder, sandbox = container.sandbox,
+       alarmed = container.alarmed, init, seen, end] {
         *end = read_end(folder, sandbox, init, *isolation, alarmed);
         if (!seen && end->how == ContainerEnd::How::Unknown) {
           end->how = ContainerEnd::How::NotFound;
@@ -293,8 +297,8 @@ void InitContainerizer::ended(const std::string& id, bool seen) {
 }
 
 void InitContainerizer::finish(const std::string& id, const ContainerEnd& end) {
-  const auto its = containers_.extract(id);
-  for (const auto& tell : its.mapped().waiting) tell(end);
+  const auto entry = containers_.extract(id);
+  for (const auto& callback : entry.mapped().waiting) callback(end);
 }
 
 void InitContainerizer::wait(const std::string& id, Callback<const ContainerEnd&> ended) {
@@ -331,10 +335,10 @@ void InitContainerizer::reconnect(const std::string& id, int pid, const Containe
   reactor_.run_in_background(
       Reactor::BackgroundQueue::Ordered,
       [isolation = isolation_, plan, steps] {
-        static_cast<void>(steps->take("network", [&] { return isolation->reconnect(plan); }));
+        static_cast<void>(steps->run_step("network", [&] { return isolation->reconnect(plan); }));
       },
       [this, id, pid, steps] {
-        if (const Container* const its = find(id, pid)) its->callbacks.progress(*steps);
+        if (const Container* const container = find(id, pid)) container->callbacks.progress(*steps);
       });
 }
 
@@ -342,7 +346,7 @@ void InitContainerizer::reconnect(const std::string& id, int pid, const Containe
 // and another task may get the card that was released.
 void InitContainerizer::update_cards(const std::string& id, const ContainerConfig& resources) {
   const auto found = containers_.find(id);
-  if (found == containers_.end() || found->second.over) return;
+  if (found == containers_.end() || found->second.has_ended) return;
   const auto changed = change_cards(found->second.folder.plan(), resources.cards);
   if (changed) return;
   found->second.limitation = {StatusReason::ContainerUpdateFailed, changed.error().message};
@@ -381,14 +385,14 @@ void InitContainerizer::status(const Ids& ids,
 std::optional<ContainerStatus> InitContainerizer::known_status(const std::string& id) const {
   const auto found = containers_.find(id);
   if (found == containers_.end()) return std::nullopt;
-  const Container& its = found->second;
-  const int pid = its.visible_pid();
-  if (pid == 0 && its.ip.empty() && its.cni.empty()) return std::nullopt;
-  std::vector<api::NetworkStatus> networks = its.cni;
-  if (networks.empty() && !its.ip6.empty())
-    networks.push_back({.info = "{}", .addresses = {its.ip, its.ip6}});
-  if (pid == 0) return ContainerStatus{.ip = its.ip, .cni = std::move(networks)};
-  return ContainerStatus{pid, its.ip, its.network, std::move(networks)};
+  const Container& container = found->second;
+  const int pid = container.visible_pid();
+  if (pid == 0 && container.ip.empty() && container.cni.empty()) return std::nullopt;
+  std::vector<api::NetworkStatus> networks = container.cni;
+  if (networks.empty() && !container.ip6.empty())
+    networks.push_back({.info = "{}", .addresses = {container.ip, container.ip6}});
+  if (pid == 0) return ContainerStatus{.ip = container.ip, .cni = std::move(networks)};
+  return ContainerStatus{pid, container.ip, container.network, std::move(networks)};
 }
 
 void InitContainerizer::check(const std::string& id, const api::Check& check, Duration timeout,
@@ -401,16 +405,16 @@ void InitContainerizer::check_quietly(const std::string& id, const api::Check& c
                                       Callback<std::optional<std::int32_t>> answer) {
   const auto found = containers_.find(id);
   const bool known = found != containers_.end();
-  if (known && found->second.over) return;
+  if (known && found->second.has_ended) return;
   const int pid = known ? found->second.pid : 0;
   if (pid == 0) return reactor_.after({}, [answer = std::move(answer)] { answer(std::nullopt); });
   // The answer is dropped if the container has ended in the meantime. Its ports are closed then,
   // and that must not make the task unhealthy.
-  api::Check its = check;
-  its.host = found->second.ip;
-  if (!found->second.cni.empty()) its.network = found->second.network;
-  if (!found->second.private_address.empty()) its.host = found->second.private_address;
-  checks_.begin(pid, its, timeout, output,
+  api::Check addressed = check;
+  addressed.host = found->second.ip;
+  if (!found->second.cni.empty()) addressed.network = found->second.network;
+  if (!found->second.private_address.empty()) addressed.host = found->second.private_address;
+  checks_.begin(pid, addressed, timeout, output,
                 [this, id, pid, answer = std::move(answer)](std::optional<std::int32_t> value) {
                   if (find(id, pid) != nullptr) answer(value);
                 });
@@ -420,8 +424,8 @@ void InitContainerizer::kill(const std::string& id, Duration grace) {
   const auto found = containers_.find(id);
   if (found == containers_.end()) return;
   if (const int pid = found->second.pid; pid != 0) {
-    ask_to_end(pid, grace);
-    return reactor_.after(grace + kPatience, [this, id, pid] {
+    request_stop(pid, grace);
+    return reactor_.after(grace + kInitSlack, [this, id, pid] {
       if (find(id, pid) != nullptr) ::kill(pid, SIGKILL);
     });
   }
@@ -446,33 +450,33 @@ void InitContainerizer::destroy(const TaskFolder& folder, Callback<const Contain
       [folder, steps, isolation = isolation_] { *steps = remove_ended(folder, *isolation); },
       [this, id, steps] {
         const auto removed = removing_.extract(id);
-        for (const auto& tell : removed.mapped()) tell(*steps);
+        for (const auto& callback : removed.mapped()) callback(*steps);
       });
 }
 
 void InitContainerizer::destroy_now(const TaskFolder& folder) const {
-  const InitFolder its(folder.path());
-  const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kPatience.ns);
+  const InitFolder init_folder(folder.path());
+  const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kInitSlack.ns);
   int init = 0;
-  while (its.attended()) {
+  while (init_folder.has_live_init()) {
     const bool stuck = std::chrono::steady_clock::now() > end;
-    init = its.pid().value_or(0);
+    init = init_folder.pid().value_or(0);
     if (init != 0) ::kill(init, stuck ? SIGKILL : SIGQUIT);
-    if (init == 0 && stuck) kill_init_of(its);
+    if (init == 0 && stuck) kill_init_of(init_folder);
     std::this_thread::sleep_for(std::chrono::milliseconds(5));
   }
-  if (!its.status()) kill_leftover_processes(folder.sandbox(), init);
+  if (!init_folder.status()) kill_leftover_processes(folder.sandbox(), init);
   remove_ended(folder, *isolation_);
 }
 
 void InitContainerizer::forget(const std::string& id) {
-  const auto its = containers_.extract(id);
-  if (!its) return;
-  Container& container = its.mapped();
+  const auto entry = containers_.extract(id);
+  if (!entry) return;
+  Container& container = entry.mapped();
   if (container.init.valid()) {
-    if (const Found init = container.init.get(); init && init->pid != 0) {
+    if (const InitResult init = container.init.get(); init && init->pid != 0) {
       if (init->report >= 0) close(init->report);
-      if (container.grace) ask_to_end(init->pid, *container.grace);
+      if (container.grace) request_stop(init->pid, *container.grace);
     }
   }
   ports_.remove(container.pid);

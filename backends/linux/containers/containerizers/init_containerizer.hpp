@@ -63,7 +63,7 @@ class InitContainerizer : public Containerizer {
  private:
   void measure(const Ids& ids, bool cheap,
                Callback<std::vector<std::optional<ContainerUsage>>> done);
-  using Found = Result<InitStart::Process>;
+  using InitResult = Result<InitStart::Process>;
 
   struct Container {
     InitFolder folder;
@@ -73,7 +73,7 @@ class InitContainerizer : public Containerizer {
     std::shared_ptr<ContainerSteps> steps;
     // The result of starting or finding meseta-init. The future is valid until the reactor's thread
     // has taken the result.
-    std::future<Found> init;
+    std::future<InitResult> init;
     // The pid of meseta-init, or 0 if the pid is not known yet or meseta-init has ended.
     int pid = 0;
     std::string ip;   // The container's IP address, or empty if it uses the agent's address.
@@ -81,18 +81,18 @@ class InitContainerizer : public Containerizer {
     // The path of the container's network namespace, or empty if it has no network of its own.
     std::string network;
     std::vector<api::NetworkStatus> cni;  // The named networks that the container has joined.
-    bool reporting = false;               // True while the report pipe has not been read yet.
-    bool over = false;                    // True if meseta-init has ended.
+    bool report_pending = false;          // True while the report pipe has not been read yet.
+    bool has_ended = false;               // True if meseta-init has ended.
     // The grace period of a kill() that was called before the pid was known.
     std::optional<Duration> grace;
-    // True if the descriptor from Isolator::alarm() has signaled that the container exceeded a
-    // limit.
+    // True if the descriptor from Isolator::alarm_descriptor() has signaled that the container
+    // exceeded a limit.
     bool alarmed = false;
     // The reason for which this containerizer has stopped the container, such as a limit that an
     // inspection found exceeded.
     std::optional<Limitation> limitation;
-    // Keeps the counting of perf events alive. See Isolator::count().
-    std::shared_ptr<const void> counts;
+    // Keeps the counting of perf events alive. See Isolator::start_sampling().
+    std::shared_ptr<const void> perf_counters;
     std::vector<Callback<const ContainerEnd&>> waiting;
     std::string private_address;
     bool connected = false;  // True once connect_docker() has finished for this container.
@@ -104,18 +104,18 @@ class InitContainerizer : public Containerizer {
 
   // Starts tracking `container`, and runs `find_init` in the background to start or find its
   // meseta-init.
-  void begin(const std::string& id, Container container, std::function<Found()> find_init);
-  void begun(const std::string& id);
+  void track(const std::string& id, Container container, std::function<InitResult()> find_init);
+  void on_init_found(const std::string& id);
   void read_report(const std::string& id, int report);
   void await_program(const std::string& id, int pid);
-  void connect_docker(const std::string& id, Container& its);
-  void started(const std::string& id, Container& its);
+  void connect_docker(const std::string& id, Container& container);
+  void on_started(const std::string& id, Container& container);
   void reconnect(const std::string& id, int pid, const ContainerPlan& plan);
   void watch(const std::string& id, int pid);
-  void watch_limits(const std::string& id, Container& its);
-  void watch_ports(const std::string& id, const Container& its);
+  void watch_limits(const std::string& id, Container& tracked);
+  void watch_ports(const std::string& id, const Container& container);
   void inspect(const std::string& id, int pid, Duration interval);
-  void ended(const std::string& id, bool seen);
+  void on_ended(const std::string& id, bool seen);
   void finish(const std::string& id, const ContainerEnd& end);
   // Returns the container `id`, or null if it is unknown or `pid` is not the current pid of its
   // meseta-init.

@@ -55,7 +55,7 @@ struct InitFiles {
 
 // Duplicates `file` to a number above the descriptors that meseta-init expects. Moving one file to
 // its expected number then cannot close another file.
-Descriptor moved_up(const Descriptor& file) {
+Descriptor dup_above_reserved(const Descriptor& file) {
   return Descriptor(fcntl(file.get(), F_DUPFD_CLOEXEC, 10));
 }
 
@@ -69,21 +69,22 @@ Result<Descriptor> make_output(const ContainerConfig& container, const char* nam
   const std::optional<Owner>& owner = container.owner;
   // Change the owner through the descriptor, because the user may already have replaced the file at
   // that path.
-  const bool made = file.get() >= 0 && (!owner || fchown(file.get(), owner->uid, owner->gid) == 0);
-  if (!made) return refuse("cannot create " + path + ": " + strerror(errno));
-  return moved_up(file);
+  const bool created =
+      file.get() >= 0 && (!owner || fchown(file.get(), owner->uid, owner->gid) == 0);
+  if (!created) return refuse("cannot create " + path + ": " + strerror(errno));
+  return dup_above_reserved(file);
 }
 
 // Creates the file for the timestamps of the output file `name`. Falls back to /dev/null, so that
 // the task still runs if the disk is full.
-Descriptor make_times(const ContainerConfig& container, const char* name) {
+Descriptor make_times_file(const ContainerConfig& container, const char* name) {
   constexpr int kAppend = O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_NOFOLLOW | O_CLOEXEC;
   const Descriptor file(open(times_path(container.sandbox, name).c_str(), kAppend, 0600));
-  if (file.get() >= 0) return moved_up(file);
-  return moved_up(Descriptor(open("/dev/null", O_WRONLY | O_CLOEXEC)));
+  if (file.get() >= 0) return dup_above_reserved(file);
+  return dup_above_reserved(Descriptor(open("/dev/null", O_WRONLY | O_CLOEXEC)));
 }
 
-void hand_over(const std::string& sandbox, const InitFiles& files, Spawn& spawn) {
+void pass_descriptors(const std::string& sandbox, const InitFiles& files, Spawn& spawn) {
   posix_spawn_file_actions_t* const actions = spawn.actions();
   posix_spawn_file_actions_addchdir_np(actions, sandbox.c_str());
   posix_spawn_file_actions_adddup2(actions, files.output.get(), STDOUT_FILENO);
@@ -96,7 +97,7 @@ void hand_over(const std::string& sandbox, const InitFiles& files, Spawn& spawn)
 
 // Removes duplicate environment variables. For each name the last variable is kept, which is the
 // one that the task has set.
-std::vector<std::string> without_repetitions(std::vector<std::string> variables) {
+std::vector<std::string> without_duplicates(std::vector<std::string> variables) {
   std::set<std::string> names;
   std::vector<std::string> kept;
   kept.reserve(variables.size());
@@ -113,7 +114,7 @@ std::vector<std::string> environment_of(const ContainerLaunch& launch, const std
   std::vector<std::string> all = launch.variables;
   all.insert(all.end(), {"MESOS_SANDBOX=" + inside, "MESOS_DIRECTORY=" + inside});
   all.insert(all.end(), launch.command.environment.begin(), launch.command.environment.end());
-  return without_repetitions(std::move(all));
+  return without_duplicates(std::move(all));
 }
 
 void add_download_variables(std::vector<std::string>& variables) {
@@ -135,37 +136,37 @@ Result<void> InitStart::write_plan() {
   TRY(folder.reserve_status());
   const std::string programs = init.substr(0, init.rfind('/') + 1);
   // This is also set for a Docker container, where it applies to the fetcher.
-  if (launch.container.wants.confined) plan.no_new_privileges = true;
-  plan.fetch =
+  if (launch.container.spec.confined) plan.no_new_privileges = true;
+  plan.fetch_command =
       fetch_command(programs, launch.command.files, launch.sandboxes, launch.container.owner);
   plan.program = launch.command.program;
   plan.secrets = launch.secrets.folder;
   plan.shared_sandbox = launch.container.shared_sandbox;
   plan.restarts = launch.container.restarts;
-  if (!launch.container.persistent.empty() || !launch.container.places.empty())
+  if (!launch.container.persistent.empty() || !launch.container.volume_mounts.empty())
     plan_persistent_volumes(launch.container, plan);
   hide_secrets_folder(launch.sandboxes.secrets_folder, launch.container, plan);
   TRY(hide_other_sandboxes(launch.container, plan));
-  if (const auto& size = launch.container.wants.terminal) {
+  if (const auto& size = launch.container.spec.terminal) {
     plan.terminal = window_size_text(size->rows, size->columns);
   }
-  if (!plan.pull.empty()) {
-    plan.pull.front().insert(0, programs);
+  if (!plan.pull_command.empty()) {
+    plan.pull_command.front().insert(0, programs);
     const std::string store = std::filesystem::absolute(launch.sandboxes.image_store).string();
     plan.image_use = store + "/uses/" + launch.container.id;
     std::error_code error;
-    plan.pull.insert(
-        plan.pull.begin() + 1,
+    plan.pull_command.insert(
+        plan.pull_command.begin() + 1,
         {"--store", store, "--container", launch.container.id, "--framework",
          std::filesystem::path(launch.folder.path()).parent_path().filename(), "--headroom",
          std::to_string(launch.sandboxes.headroom_milli), "--kept-fetched",
          std::filesystem::absolute(launch.sandboxes.fetch_cache, error)});
-    plan.by_image = launch.command.uses_image_command;
+    plan.uses_image_program = launch.command.uses_image_command;
     plan.replaces_command = std::ranges::any_of(launch.container.labels, [](const auto& label) {
       return label.first == api::kReplacesCommandLabel && label.second == "true";
     });
   }
-  if (!plan.fetch.empty() || !plan.pull.empty() || !plan.docker.socket.empty()) {
+  if (!plan.fetch_command.empty() || !plan.pull_command.empty() || !plan.docker.socket.empty()) {
     add_download_variables(plan.pull_variables);
   }
   if (plan == ContainerPlan()) return {};
@@ -185,15 +186,16 @@ std::vector<std::string> InitStart::arguments() const {
                              init_protocol::kWithTimes;
   std::vector<std::string> all{init, launch.folder.path(), to_string(launch.container.owner), life,
                                output};
-  const auto& words = plan.by_image ? launch.command.entrypoint_args : launch.command.argv;
+  const auto& words =
+      plan.uses_image_program ? launch.command.entrypoint_args : launch.command.argv;
   // An empty argument takes the place of the program's name.
-  if (plan.by_image) all.emplace_back();
+  if (plan.uses_image_program) all.emplace_back();
   all.insert(all.end(), words.begin(), words.end());
   return all;
 }
 
 Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
-  if (!plan.pull.empty()) {  // The image's own PATH takes precedence over the agent's PATH.
+  if (!plan.pull_command.empty()) {  // The image's own PATH takes precedence over the agent's PATH.
     std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
   }
   launch.variables.insert(launch.variables.end(), plan.variables.begin(), plan.variables.end());
@@ -203,7 +205,7 @@ Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
   TRY(write_secret_files(launch.secrets, launch.container.owner));
   const Result<int> locked = InitFolder(launch.folder.path()).lock();
   TRY(locked);
-  Descriptor lock = moved_up(Descriptor(*locked));
+  Descriptor lock = dup_above_reserved(Descriptor(*locked));
   auto output = make_output(launch.container, "stdout");
   TRY(output);
   auto errors = make_output(launch.container, "stderr");
@@ -213,15 +215,15 @@ Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
   Descriptor report(pipe[0]);
   const InitFiles files{.output = *std::move(output),
                         .errors = *std::move(errors),
-                        .report = moved_up(Descriptor(pipe[1])),
+                        .report = dup_above_reserved(Descriptor(pipe[1])),
                         .lock = std::move(lock),
-                        .output_times = make_times(launch.container, "stdout"),
-                        .error_times = make_times(launch.container, "stderr")};
+                        .output_times = make_times_file(launch.container, "stdout"),
+                        .error_times = make_times_file(launch.container, "stderr")};
   if (!files.complete()) return refuse("too many open files");
   TRY(isolation.connect(plan, launch.folder.path()));
   Spawn spawn;
   const std::string& sandbox = launch.container.working_sandbox();
-  hand_over(sandbox, files, spawn);
+  pass_descriptors(sandbox, files, spawn);
   const Result<int> pid = spawn.run(
       arguments(),
       wrapped_variables(environment_of(launch, plan.folder.empty() ? sandbox : plan.folder)));

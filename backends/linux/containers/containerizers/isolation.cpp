@@ -67,16 +67,16 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
     // This name is accepted but ignored, because named volumes need no isolator of their own.
     if (name == "docker/volume") continue;
     if (isolation->has(name)) return refuse(prefix + std::string(name) + " is given twice");
-    auto made = make_isolator(name, tools);
-    if (!made) return refuse(prefix + made.error().message);
-    isolation->isolators_.push_back({std::string(name), *std::move(made)});
+    auto isolator = make_isolator(name, tools);
+    if (!isolator) return refuse(prefix + isolator.error().message);
+    isolation->isolators_.push_back({std::string(name), *std::move(isolator)});
   }
   const bool plain = isolation->isolators_.empty();
   TRY(isolation->add_on_request(tools));
   // The order matters, because some isolators read what others have planned, such as the task's
   // capabilities.
   std::stable_sort(isolation->isolators_.begin(), isolation->isolators_.end(),
-                   [](const Named& a, const Named& b) {
+                   [](const NamedIsolator& a, const NamedIsolator& b) {
                      return planning_order(a.name) < planning_order(b.name);
                    });
   if (plain || geteuid() != 0) return isolation;
@@ -89,7 +89,7 @@ Result<void> Isolation::add_on_request(const IsolatorTools& tools) {
   if (names == "none") return {};
   std::set<std::string_view> known;
   for (const ContainerRequest& request : container_requests()) known.insert(request.isolator);
-  const bool mounted = mounts();
+  const bool mounted = can_mount();
   const bool all = names == "all";
   std::set<std::string_view> chosen;
   while (!all && !names.empty()) chosen.insert(take_name(names));
@@ -104,17 +104,17 @@ Result<void> Isolation::add_on_request(const IsolatorTools& tools) {
     // With port mapping, CNI is not offered by default, because a task in a CNI network would
     // escape the limits on its traffic.
     if (all && name == "network/cni" && has("network/port_mapping")) continue;
-    if (const std::string right = missing_right(name, tools); all && !right.empty()) {
-      obstacles_[name] = std::string(name) + " needs " + right;
+    if (const std::string right = missing_privilege(name, tools); all && !right.empty()) {
+      problems_[name] = std::string(name) + " needs " + right;
       continue;
     }
-    auto made = make_isolator(name, tools);
-    if (made) {
-      isolators_.push_back({std::string(name), *std::move(made), true});
+    auto isolator = make_isolator(name, tools);
+    if (isolator) {
+      isolators_.push_back({std::string(name), *std::move(isolator), true});
     } else if (all) {
-      obstacles_[name] = made.error().message;
+      problems_[name] = isolator.error().message;
     } else {
-      return refuse("--isolation-on-request: " + made.error().message);
+      return refuse("--isolation-on-request: " + isolator.error().message);
     }
   }
   return {};
@@ -129,23 +129,23 @@ std::shared_ptr<const Isolation> Isolation::of(std::string name,
 
 bool Isolation::has(std::string_view name) const {
   return std::any_of(isolators_.begin(), isolators_.end(),
-                     [&](const Named& each) { return each.name == name; });
+                     [&](const NamedIsolator& each) { return each.name == name; });
 }
 
-bool Isolation::lacks(const ContainerRequest& request, const api::Container& wants) const {
-  if (!request.made_by(wants)) return false;
-  return request.isolator == "filesystem/shared" ? !mounts() : !has(request.isolator);
+bool Isolation::lacks_isolator(const ContainerRequest& request, const api::Container& wants) const {
+  if (!request.is_requested(wants)) return false;
+  return request.isolator == "filesystem/shared" ? !can_mount() : !has(request.isolator);
 }
 
-std::string Isolation::obstacle_to(std::string_view isolator) const {
-  const auto obstacle = obstacles_.find(isolator);
-  return obstacle == obstacles_.end() ? "" : obstacle->second;
+std::string Isolation::problem_with(std::string_view isolator) const {
+  const auto problem = problems_.find(isolator);
+  return problem == problems_.end() ? "" : problem->second;
 }
 
-std::string Isolation::need_of(std::string_view isolator) const {
-  const std::string obstacle = obstacle_to(isolator);
+std::string Isolation::requirement_text(std::string_view isolator) const {
+  const std::string problem = problem_with(isolator);
   return "needs --isolation=" + std::string(isolator) + " on this agent" +
-         (obstacle.empty() ? "" : " (" + obstacle + ")");
+         (problem.empty() ? "" : " (" + problem + ")");
 }
 
 // Without this check, a feature that no isolator provides would be ignored silently.
@@ -156,21 +156,22 @@ Result<void> Isolation::check(const api::Container& wants) const {
     // request must not be ignored.
     const bool essential =
         request.essential || (networks_defined_ && request.isolator == "network/cni");
-    if (essential && lacks(request, wants)) {
-      return refuse(std::string(request.field) + ": " + need_of(request.isolator));
+    if (essential && lacks_isolator(request, wants)) {
+      return refuse(std::string(request.field) + ": " + requirement_text(request.isolator));
     }
   }
   return {};
 }
 
 std::vector<std::string> Isolation::warnings(const ContainerConfig& container) const {
-  const api::Container& wants = container.wants;
+  const api::Container& wants = container.spec;
   std::vector<std::string> all = warnings_beyond_isolators(wants);
   const auto ignore = [&](const std::string& field, std::string_view isolator) {
-    all.push_back(field + " is ignored: " + need_of(isolator));
+    all.push_back(field + " is ignored: " + requirement_text(isolator));
   };
   for (const ContainerRequest& request : container_requests()) {
-    if (!request.essential && lacks(request, wants)) ignore(request.field, request.isolator);
+    if (!request.essential && lacks_isolator(request, wants))
+      ignore(request.field, request.isolator);
   }
   for (const api::Container::Volume& volume : wants.volumes) {
     if (is_missing_device(wants, volume))
@@ -188,7 +189,7 @@ std::vector<std::string> Isolation::warnings(const ContainerConfig& container) c
 // Returns true if the isolator `named` takes part in planning this container. Both
 // `filesystem/shared` and `filesystem/linux` can mount volumes, and only one of them may do so for
 // a container.
-bool Isolation::plans(const Named& named, const api::Container& wants) const {
+bool Isolation::applies_to(const NamedIsolator& named, const api::Container& wants) const {
   std::string_view name = named.name;
   if (name == "filesystem/shared" && !wants.image.empty()) return false;
   if (name == "filesystem/linux" && wants.image.empty()) {
@@ -199,19 +200,19 @@ bool Isolation::plans(const Named& named, const api::Container& wants) const {
 }
 
 Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const {
-  TRY(check(container.wants));
+  TRY(check(container.spec));
   ContainerPlan plan;
-  for (const Named& each : isolators_) {
-    if (!plans(each, container.wants)) continue;
+  for (const NamedIsolator& each : isolators_) {
+    if (!applies_to(each, container.spec)) continue;
     if (auto prepared = each.isolator->prepare(container, plan); !prepared) {
       return refuse(each.name + ": " + prepared.error().message);
     }
-    if (each.on_request) TRY(keep_rights(each.name, container, plan));
+    if (each.on_request) TRY(prevent_escalation(each.name, container, plan));
   }
-  const auto added = added_capabilities(container.wants, plan);
+  const auto added = added_capabilities(container.spec, plan);
   TRY(added);
   TRY(plan_restrictions(container, *added, cgroups_, plan));
-  if (container.wants.confined) TRY(confine(plan, *added));
+  if (container.spec.confined) TRY(confine(plan, *added));
   if (freezer_) {
     static_cast<void>(cgroup_in(*freezer_, container.id, plan));
   } else if (!plan.shared_pids.empty()) {
@@ -232,10 +233,10 @@ Result<void> Isolation::connect(const ContainerPlan& plan, const std::string& ta
   // The bandwidth of a task group depends on the CPUs of all its tasks, so it is updated when a
   // task joins.
   if (plan.network.port_mapping && !plan.network.member.empty()) TRY(reconnect(plan));
-  for (const Named& each : isolators_) {
-    if (auto made = each.isolator->create(plan); !made) {
+  for (const NamedIsolator& each : isolators_) {
+    if (auto created = each.isolator->create(plan); !created) {
       static_cast<void>(disconnect_network(plan));
-      return refuse(each.name + ": " + made.error().message);
+      return refuse(each.name + ": " + created.error().message);
     }
   }
   return {};
@@ -245,7 +246,7 @@ Result<void> Isolation::clean_up(const ContainerPlan& plan) const {
   Result<void> result;
   for (auto name = plan.modules.rbegin(); name != plan.modules.rend(); ++name) {
     const auto found = std::find_if(isolators_.begin(), isolators_.end(),
-                                    [&](const Named& each) { return each.name == *name; });
+                                    [&](const NamedIsolator& each) { return each.name == *name; });
     const Result<void> removed = found == isolators_.end()
                                      ? refuse(
                                            "the agent no longer uses this isolator, so it cannot "
@@ -264,7 +265,7 @@ Result<void> Isolation::connect_network(const ContainerPlan& plan, const std::st
     // An earlier member of the group has left an incomplete network behind, so remove that first.
     if (folder.exists()) TRY(disconnect_network(plan, members));
     TRY(folder.make(task, plan.docker.socket.empty()));
-    for (const Named& each : isolators_) {
+    for (const NamedIsolator& each : isolators_) {
       if (auto connected = each.isolator->connect(plan); !connected) {
         static_cast<void>(disconnect_network(plan, members));
         return refuse(each.name + ": " + connected.error().message);
@@ -281,49 +282,49 @@ Result<void> Isolation::reconnect(const ContainerPlan& plan) const {
     if (!members.emplace(plan.network.folder).connected()) return {};
     whole.network.cpus_milli = members->cpus_milli();
   }
-  for (const Named& each : isolators_) TRY(each.isolator->reconnect(whole));
+  for (const NamedIsolator& each : isolators_) TRY(each.isolator->reconnect(whole));
   return {};
 }
 
 void Isolation::resize(const ContainerPlan& plan, const ContainerConfig& container) const {
-  for (const Named& each : isolators_) each.isolator->resize(plan, container);
+  for (const NamedIsolator& each : isolators_) each.isolator->resize(plan, container);
 }
 
 std::optional<Limitation> Isolation::limitation(const ContainerPlan& plan, bool alarmed) const {
-  for (const Named& each : isolators_) {
+  for (const NamedIsolator& each : isolators_) {
     if (auto found = each.isolator->limitation(plan, alarmed)) return found;
   }
   return std::nullopt;
 }
 
-int Isolation::alarm(const ContainerPlan& plan) const {
-  for (const Named& each : isolators_) {
-    if (const int alarm = each.isolator->alarm(plan); alarm >= 0) return alarm;
+int Isolation::alarm_descriptor(const ContainerPlan& plan) const {
+  for (const NamedIsolator& each : isolators_) {
+    if (const int alarm = each.isolator->alarm_descriptor(plan); alarm >= 0) return alarm;
   }
   return -1;
 }
 
-std::shared_ptr<const void> Isolation::count(const ContainerPlan& plan) const {
+std::shared_ptr<const void> Isolation::start_sampling(const ContainerPlan& plan) const {
   std::vector<std::shared_ptr<const void>> all;
-  for (const Named& each : isolators_) {
-    if (auto counts = each.isolator->count(plan)) all.push_back(std::move(counts));
+  for (const NamedIsolator& each : isolators_) {
+    if (auto counts = each.isolator->start_sampling(plan)) all.push_back(std::move(counts));
   }
   return all.empty() ? nullptr : std::make_shared<decltype(all)>(std::move(all));
 }
 
 std::optional<Limitation> Isolation::inspect(const ContainerPlan& plan) const {
-  for (const Named& each : isolators_) {
+  for (const NamedIsolator& each : isolators_) {
     if (auto found = each.isolator->inspect(plan)) return found;
   }
   return std::nullopt;
 }
 
 void Isolation::measure(const ContainerPlan& plan, ContainerUsage& usage) const {
-  for (const Named& each : isolators_) each.isolator->measure(plan, usage);
+  for (const NamedIsolator& each : isolators_) each.isolator->measure(plan, usage);
 }
 
 std::shared_ptr<const ListeningPorts> Isolation::listening_ports() const {
-  for (const Named& each : isolators_) {
+  for (const NamedIsolator& each : isolators_) {
     if (each.name == "network/ports")
       return std::static_pointer_cast<const ListeningPorts>(each.isolator);
   }
@@ -332,11 +333,11 @@ std::shared_ptr<const ListeningPorts> Isolation::listening_ports() const {
 
 ContainerSteps remove_container(const ContainerPlan& plan) {
   ContainerSteps steps;
-  static_cast<void>(steps.take("destroy", [&]() -> Result<void> {
+  static_cast<void>(steps.run_step("destroy", [&]() -> Result<void> {
     for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) kill_cgroup(cgroup.folder);
     return {};
   }));
-  static_cast<void>(steps.take("cleanup", [&]() -> Result<void> {
+  static_cast<void>(steps.run_step("cleanup", [&]() -> Result<void> {
     Result<void> result = disconnect_network(plan);
     for (auto cgroup = plan.cgroups.rbegin(); cgroup != plan.cgroups.rend(); ++cgroup) {
       if (auto removed = remove_cgroup(cgroup->folder); !removed) result = removed;

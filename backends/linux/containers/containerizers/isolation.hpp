@@ -40,9 +40,11 @@ class Isolation {
   [[nodiscard]] bool has(std::string_view name) const;
   // Returns the reason why the agent cannot provide `isolator` on request. Returns an empty string
   // if the isolator is available, or if the agent has not tried to create it.
-  [[nodiscard]] std::string obstacle_to(std::string_view isolator) const;
+  [[nodiscard]] std::string problem_with(std::string_view isolator) const;
   // Returns true if an isolator can mount volumes into containers.
-  [[nodiscard]] bool mounts() const { return has("filesystem/shared") || has("filesystem/linux"); }
+  [[nodiscard]] bool can_mount() const {
+    return has("filesystem/shared") || has("filesystem/linux");
+  }
   // Lets the isolators plan the container, and returns the plan. Returns an error if check() fails,
   // or if an isolator refuses what the container asks for.
   [[nodiscard]] Result<ContainerPlan> prepare(const ContainerConfig& container) const;
@@ -56,28 +58,29 @@ class Isolation {
   // Isolator.
   [[nodiscard]] Result<void> reconnect(const ContainerPlan& plan) const;
   void resize(const ContainerPlan& plan, const ContainerConfig& container) const;
-  [[nodiscard]] int alarm(const ContainerPlan& plan) const;
-  [[nodiscard]] std::shared_ptr<const void> count(const ContainerPlan& plan) const;
+  [[nodiscard]] int alarm_descriptor(const ContainerPlan& plan) const;
+  [[nodiscard]] std::shared_ptr<const void> start_sampling(const ContainerPlan& plan) const;
   [[nodiscard]] std::optional<Limitation> inspect(const ContainerPlan& plan) const;
   void measure(const ContainerPlan& plan, ContainerUsage& usage) const;
   // Returns the isolator `network/ports`, or null if the agent does not use it.
   [[nodiscard]] std::shared_ptr<const ListeningPorts> listening_ports() const;
 
  private:
-  struct Named;
+  struct NamedIsolator;
   [[nodiscard]] Result<void> add_on_request(const IsolatorTools& tools);
-  [[nodiscard]] bool plans(const Named& named, const api::Container& wants) const;
-  [[nodiscard]] bool lacks(const ContainerRequest& request, const api::Container& wants) const;
-  [[nodiscard]] std::string need_of(std::string_view isolator) const;
+  [[nodiscard]] bool applies_to(const NamedIsolator& named, const api::Container& wants) const;
+  [[nodiscard]] bool lacks_isolator(const ContainerRequest& request,
+                                    const api::Container& wants) const;
+  [[nodiscard]] std::string requirement_text(std::string_view isolator) const;
   [[nodiscard]] Result<void> connect_network(const ContainerPlan& plan,
                                              const std::string& task) const;
 
-  struct Named {
+  struct NamedIsolator {
     std::string name;
     std::shared_ptr<const Isolator> isolator;
     bool on_request = false;
   };
-  std::vector<Named> isolators_;
+  std::vector<NamedIsolator> isolators_;
   // The freezer controller, if it is available. Its cgroup is used to find all processes of a
   // container that has no PID namespace.
   std::optional<Cgroups::Controller> freezer_;
@@ -85,7 +88,7 @@ class Isolation {
   Cgroups cgroups_{"", ""};
   bool networks_defined_ = false;
   // For each isolator that the agent cannot provide on request, the reason.
-  std::map<std::string_view, std::string> obstacles_;
+  std::map<std::string_view, std::string> problems_;
 };
 
 // Kills the container's remaining processes, and then removes what the plan has created, in reverse

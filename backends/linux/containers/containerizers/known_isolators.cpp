@@ -36,16 +36,16 @@ namespace meseta {
 
 namespace {
 
-using Made = Result<std::unique_ptr<const Isolator>>;
+using IsolatorResult = Result<std::unique_ptr<const Isolator>>;
 
 using Tools = IsolatorTools;
 
 template <class T>
-Made simply(const Tools& /*tools*/) {
+IsolatorResult make_default(const Tools& /*tools*/) {
   return std::make_unique<T>();
 }
 
-Made make_cpu(const Tools& tools) {
+IsolatorResult make_cpu(const Tools& tools) {
   auto controller = tools.cgroups.enable("cpu");
   TRY(controller);
   auto accounts = controller->version == 1 ? tools.cgroups.enable("cpuacct") : controller;
@@ -53,7 +53,7 @@ Made make_cpu(const Tools& tools) {
   return std::make_unique<CpuCgroup>(*controller, *accounts, tools.options.cfs_quota);
 }
 
-Made make_memory(const Tools& tools) {
+IsolatorResult make_memory(const Tools& tools) {
   auto controller = tools.cgroups.enable("memory");
   TRY(controller);
   const bool swap_limited = tools.options.swap_limited;
@@ -63,13 +63,13 @@ Made make_memory(const Tools& tools) {
   return std::make_unique<MemoryCgroup>(*controller, swap_limited);
 }
 
-Made make_pids(const Tools& tools) {
+IsolatorResult make_pids(const Tools& tools) {
   auto controller = tools.cgroups.enable("pids");
   TRY(controller);
   return std::make_unique<PidsCgroup>(*controller, tools.options.pids_max);
 }
 
-Made make_blkio(const Tools& tools) {
+IsolatorResult make_blkio(const Tools& tools) {
   auto controller = tools.cgroups.enable("blkio");
   // In cgroups version 2 this controller is called `io`.
   if (!controller) controller = tools.cgroups.enable("io");
@@ -77,32 +77,32 @@ Made make_blkio(const Tools& tools) {
   return std::make_unique<BlkioCgroup>(*controller);
 }
 
-Made make_devices(const Tools& tools) {
+IsolatorResult make_devices(const Tools& tools) {
   auto controller = tools.cgroups.enable("devices");
   TRY(controller);
   return std::make_unique<DevicesCgroup>(*controller);
 }
 
-Made make_perf(const Tools& tools) {
+IsolatorResult make_perf(const Tools& tools) {
   auto controller = tools.cgroups.enable("perf_event");
   TRY(controller);
   return PerfCgroup::make(*controller, tools.options.perf);
 }
 
-Made make_gpus(const Tools& tools) {
+IsolatorResult make_gpus(const Tools& tools) {
   if (!tools.options.gpus) return refuse("this process does not run an agent that has GPU cards");
   auto controller = tools.cgroups.enable("devices");
   TRY(controller);
   return std::make_unique<GpuCards>(*controller, tools.options.gpus);
 }
 
-Made make_disk_quota(const Tools& tools) {
+IsolatorResult make_disk_quota(const Tools& tools) {
   const IsolationOptions& options = tools.options;
   return std::make_unique<DiskQuota>(options.disk_enforced ? std::optional(options.disk_interval)
                                                            : std::nullopt);
 }
 
-Made make_own_file_system(const Tools& tools) {
+IsolatorResult make_own_file_system(const Tools& tools) {
   const IsolationOptions& options = tools.options;
   auto registry = parse_registry(options.registry);
   if (!registry) return refuse("--docker-registry: " + registry.error().message);
@@ -110,27 +110,29 @@ Made make_own_file_system(const Tools& tools) {
       ImageOptions{options.images, *std::move(registry), options.logins});
 }
 
-Made make_capabilities(const Tools& tools) {
+IsolatorResult make_capabilities(const Tools& tools) {
   return std::make_unique<CapabilitySets>(tools.options.capabilities, tools.options.bounding);
 }
 
-Made make_seccomp(const Tools& tools) {
+IsolatorResult make_seccomp(const Tools& tools) {
   return std::make_unique<Seccomp>(tools.options.seccomp_folder, tools.options.seccomp_profile);
 }
 
-Made make_port_mapping(const Tools& tools) {
+IsolatorResult make_port_mapping(const Tools& tools) {
   return port_mapping::PortMapping::make(tools.options.port_mapping);
 }
 
-Made make_cni(const Tools& tools) { return Cni::make(tools.options.cni); }
+IsolatorResult make_cni(const Tools& tools) { return Cni::make(tools.options.cni); }
 
-Made make_private_network(const Tools& tools) {
+IsolatorResult make_private_network(const Tools& tools) {
   if (!tools.options.private_network)
     return refuse("this process does not run an agent that has a master");
   return std::make_unique<PrivateNetwork>(tools.options.private_network);
 }
 
-Made make_ports(const Tools& tools) { return ListeningPorts::make(tools.options.port_watch); }
+IsolatorResult make_ports(const Tools& tools) {
+  return ListeningPorts::make(tools.options.port_watch);
+}
 
 // The privileges that an isolator needs. Mounting needs CAP_SYS_ADMIN in addition to root, and an
 // agent that itself runs in a container usually lacks that capability.
@@ -138,15 +140,15 @@ enum class Needs : std::uint8_t { Nothing, Root, Mounting };
 
 struct KnownIsolator {
   std::string_view name;
-  Made (*make)(const Tools&);
+  IsolatorResult (*make)(const Tools&);
   Needs needs = Needs::Root;
 };
 
 constexpr KnownIsolator kIsolators[]{
-    {"namespaces/pid", simply<PidNamespace>, Needs::Mounting},
-    {"namespaces/ipc", simply<IpcNamespace>, Needs::Mounting},
-    {"namespaces/uts", simply<UtsNamespace>, Needs::Mounting},
-    {"filesystem/shared", simply<SharedFileSystem>, Needs::Mounting},
+    {"namespaces/pid", make_default<PidNamespace>, Needs::Mounting},
+    {"namespaces/ipc", make_default<IpcNamespace>, Needs::Mounting},
+    {"namespaces/uts", make_default<UtsNamespace>, Needs::Mounting},
+    {"filesystem/shared", make_default<SharedFileSystem>, Needs::Mounting},
     {"filesystem/linux", make_own_file_system, Needs::Mounting},
     {"network/cni", make_cni, Needs::Mounting},
     {"network/port_mapping", make_port_mapping, Needs::Mounting},
@@ -161,12 +163,12 @@ constexpr KnownIsolator kIsolators[]{
     {"gpu/cdi", make_gpus},
     {"gpu/nvidia", make_gpus},
     {"disk/du", make_disk_quota, Needs::Nothing},
-    {"posix/rlimits", simply<ProcessLimits>, Needs::Nothing},
+    {"posix/rlimits", make_default<ProcessLimits>, Needs::Nothing},
     {"linux/capabilities", make_capabilities},
     {"linux/seccomp", make_seccomp, Needs::Nothing},
-    {"linux/nnp", simply<NoNewPrivileges>, Needs::Nothing}};
+    {"linux/nnp", make_default<NoNewPrivileges>, Needs::Nothing}};
 
-const KnownIsolator* place_of(std::string_view name) {
+const KnownIsolator* find_known_isolator(std::string_view name) {
   return std::find_if(std::begin(kIsolators), std::end(kIsolators),
                       [&](const KnownIsolator& each) { return each.name == name; });
 }
@@ -174,11 +176,11 @@ const KnownIsolator* place_of(std::string_view name) {
 }  // namespace
 
 std::size_t planning_order(std::string_view name) {
-  return static_cast<std::size_t>(place_of(name) - std::begin(kIsolators));
+  return static_cast<std::size_t>(find_known_isolator(name) - std::begin(kIsolators));
 }
 
-std::string missing_right(std::string_view name, const IsolatorTools& tools) {
-  const KnownIsolator* const kind = place_of(name);
+std::string missing_privilege(std::string_view name, const IsolatorTools& tools) {
+  const KnownIsolator* const kind = find_known_isolator(name);
   if (tools.options.isolators.contains(name) || kind == std::end(kIsolators) ||
       kind->needs == Needs::Nothing)
     return "";
@@ -194,7 +196,7 @@ Result<std::unique_ptr<const Isolator>> make_isolator(std::string_view name,
       loaded != tools.options.isolators.end()) {
     return std::make_unique<ModuleIsolator>(loaded->first, loaded->second, tools.cgroups);
   }
-  const KnownIsolator* const kind = place_of(name);
+  const KnownIsolator* const kind = find_known_isolator(name);
   if (kind == std::end(kIsolators)) {
     std::string names;
     for (const KnownIsolator& each : kIsolators)
@@ -202,13 +204,13 @@ Result<std::unique_ptr<const Isolator>> make_isolator(std::string_view name,
     return refuse("unknown isolator '" + std::string(name) + "'; expected one or more of " + names +
                   ", or modules that --modules loads");
   }
-  if (const std::string right = missing_right(name, tools); !right.empty()) {
+  if (const std::string right = missing_privilege(name, tools); !right.empty()) {
     return refuse(std::string(name) + " needs " + right + ": leave it out, or run the agent " +
                   (geteuid() != 0 ? "as root" : "with it"));
   }
-  auto made = kind->make(tools);
-  if (!made) return refuse(std::string(name) + ": " + made.error().message);
-  return made;
+  auto isolator = kind->make(tools);
+  if (!isolator) return refuse(std::string(name) + ": " + isolator.error().message);
+  return isolator;
 }
 
 }  // namespace meseta

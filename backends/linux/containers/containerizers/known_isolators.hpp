@@ -27,6 +27,6 @@ struct IsolatorTools {
 
 // Returns the privilege that the isolator needs and this process lacks: `root`, or the name of a
 // capability. Returns an empty string if nothing is missing.
-[[nodiscard]] std::string missing_right(std::string_view name, const IsolatorTools& tools);
+[[nodiscard]] std::string missing_privilege(std::string_view name, const IsolatorTools& tools);
 
 }  // namespace meseta

@@ -17,14 +17,14 @@ struct ModuleLaunch {
 
 // Returns the name of a feature that the task asks for but that is not passed to modules, or null
 // if there is none. A module would silently run the task without that feature.
-const char* unseen_wish(const ContainerConfig& container) {
-  const api::Container& wants = container.wants;
+const char* unsupported_feature(const ContainerConfig& container) {
+  const api::Container& wants = container.spec;
   const auto is_other = [](const api::Container::Volume& volume) {
     return volume.from != api::Container::Volume::From::Host;
   };
   if (wants.type == api::Container::Type::Docker) return "Docker containers";
   if (container.has_secrets) return "secrets";
-  if (!container.places.empty()) return "persistent volumes";
+  if (!container.volume_mounts.empty()) return "persistent volumes";
   if (std::any_of(wants.volumes.begin(), wants.volumes.end(), is_other)) {
     return "volumes other than host paths";
   }
@@ -43,25 +43,27 @@ const char* unseen_wish(const ContainerConfig& container) {
 
 ModuleContainerizer::ModuleContainerizer(Reactor& reactor, const std::string& name,
                                          std::string init,
-                                         const std::shared_ptr<const ContainerizerModule>& its,
+                                         const std::shared_ptr<const ContainerizerModule>& plugin,
                                          const Cgroups& cgroups)
-    : InitContainerizer(reactor, name, std::move(init),
-                        Isolation::of(name, std::make_unique<ModuleIsolator>(name, its, cgroups))),
-      module_(its),
-      planner_(name, its, cgroups) {}
+    : InitContainerizer(
+          reactor, name, std::move(init),
+          Isolation::of(name, std::make_unique<ModuleIsolator>(name, plugin, cgroups))),
+      module_(plugin),
+      planner_(name, plugin, cgroups) {}
 
 Preparation ModuleContainerizer::prepare(const ContainerConfig& container) const {
   using Answer = Preparation::Answer;
-  if (const char* const wish = unseen_wish(container)) {
-    return {.answer = Answer::PassedOn, .why = std::string("a module cannot provide ") + wish};
+  if (const char* const wish = unsupported_feature(container)) {
+    return {.answer = Answer::Unsupported,
+            .reason = std::string("a module cannot provide ") + wish};
   }
   auto launch = module_->prepare(new_container(container));
-  if (!launch) return {.answer = Answer::Refused, .why = launch.error().message};
+  if (!launch) return {.answer = Answer::Refused, .reason = launch.error().message};
   if (!launch->has_value())
-    return {.answer = Answer::PassedOn, .why = "the module declined this task"};
+    return {.answer = Answer::Unsupported, .reason = "the module declined this task"};
   ModuleLaunch planned{.command = std::move((*launch)->command)};
   if (auto added = planner_.add((*launch)->setup, container, planned.plan); !added) {
-    return {.answer = Answer::Refused, .why = added.error().message};
+    return {.answer = Answer::Refused, .reason = added.error().message};
   }
   return {.plan = std::move(planned)};
 }

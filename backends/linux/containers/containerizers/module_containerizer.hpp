@@ -16,7 +16,7 @@ namespace meseta {
 class ModuleContainerizer final : public InitContainerizer {
  public:
   ModuleContainerizer(Reactor& reactor, const std::string& name, std::string init,
-                      const std::shared_ptr<const ContainerizerModule>& its,
+                      const std::shared_ptr<const ContainerizerModule>& plugin,
                       const Cgroups& cgroups);
 
   [[nodiscard]] Preparation prepare(const ContainerConfig& container) const override;

@@ -19,7 +19,7 @@ void PortWatch::schedule() {
 // search finds the same violations.
 void PortWatch::search() {
   ListeningPorts::Containers containers;
-  for (const auto& [init, its] : watched_) containers.emplace(init, its.folder);
+  for (const auto& [init, watched] : watched_) containers.emplace(init, watched.folder);
   const auto found = std::make_shared<Result<ListeningPorts::Violations>>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
@@ -34,10 +34,10 @@ void PortWatch::search() {
 
 void PortWatch::report(const ListeningPorts::Violations& violations) {
   for (const auto& [init, violation] : violations) {
-    const auto its = watched_.find(init);
-    if (its == watched_.end() || its->second.reported == violation.message) continue;
-    its->second.reported = violation.message;
-    its->second.report(violation, isolator_->options().enforced);
+    const auto watched = watched_.find(init);
+    if (watched == watched_.end() || watched->second.reported == violation.message) continue;
+    watched->second.reported = violation.message;
+    watched->second.report(violation, isolator_->options().enforced);
   }
 }
 

@@ -12,11 +12,11 @@ namespace meseta {
 services::Abilities Containerizers::abilities() const {
   using services::Ability;
   const auto place_of = [&](std::string_view name) {
-    return std::ranges::find(tried_, name, &Containerizer::name);
+    return std::ranges::find(enabled_, name, &Containerizer::name);
   };
-  const bool has_mesos = place_of("mesos") != tried_.end();
+  const bool has_mesos = place_of("mesos") != enabled_.end();
   services::Abilities all;
-  all.note(Ability::Docker, place_of("docker") != tried_.end(),
+  all.note(Ability::Docker, place_of("docker") != enabled_.end(),
            {"--containerizers does not include docker",
             "install Docker, and set --containerizers=docker,mesos"});
   all.note(Ability::DiskLimit, limits_disk_,
@@ -26,7 +26,7 @@ services::Abilities Containerizers::abilities() const {
   const auto is_module = [](const Containerizer* one) {
     return api::fields::column_named(one->name()) == api::fields::Column::Module;
   };
-  if (std::ranges::any_of(tried_, is_module)) return all;
+  if (std::ranges::any_of(enabled_, is_module)) return all;
   all.has.insert({Ability::ImageChecks, Ability::OwnExits});
   const auto note = [&](Ability ability, bool has, const std::string& isolator) {
     if (!has_mesos) {
@@ -40,12 +40,12 @@ services::Abilities Containerizers::abilities() const {
            "run an agent as root" +
                (isolator.starts_with("cgroups/") ? " with --isolation=" + isolator : "")});
     }
-    const std::string obstacle = of_mesos_->obstacle_to(isolator);
+    const std::string problem = mesos_isolation_->problem_with(isolator);
     all.note(ability, has,
-             {obstacle.empty() ? "--isolation does not include " + isolator : obstacle,
-              obstacle.empty() ? "add " + isolator + " to an agent's --isolation" : ""});
+             {problem.empty() ? "--isolation does not include " + isolator : problem,
+              problem.empty() ? "add " + isolator + " to an agent's --isolation" : ""});
   };
-  note(Ability::Mounts, of_mesos_->mounts(), "filesystem/shared");
+  note(Ability::Mounts, mesos_isolation_->can_mount(), "filesystem/shared");
   for (const auto& [ability, isolator] : {std::pair{Ability::Images, "filesystem/linux"},
                                           {Ability::Networks, "network/cni"},
                                           {Ability::ProcessLimits, "posix/rlimits"},
@@ -54,7 +54,7 @@ services::Abilities Containerizers::abilities() const {
                                           {Ability::CpuCgroup, "cgroups/cpu"},
                                           {Ability::ProcessCount, "cgroups/pids"},
                                           {Ability::HostNames, "namespaces/uts"}})
-    note(ability, of_mesos_->has(isolator), isolator);
+    note(ability, mesos_isolation_->has(isolator), isolator);
   all.note(
       Ability::IsolatedCommands, !has_mesos || place_of("mesos") < place_of("process"),
       {"process comes before mesos in --containerizers", "put mesos first in --containerizers"});

@@ -10,11 +10,11 @@ namespace meseta {
 
 namespace {
 
-using Wants = const api::Container&;
+using SpecRef = const api::Container&;
 
 // Returns true if the container names a network other than `default` and `host`. Frameworks such as
 // mesos-compose send these two names even if their user has not chosen a network.
-bool chooses_network(Wants wants) {
+bool chooses_network(SpecRef wants) {
   return std::any_of(wants.networks.begin(), wants.networks.end(), [](const auto& network) {
     return network.name != "default" && network.name != "host";
   });
@@ -29,39 +29,39 @@ bool mounts_engine(const std::pair<std::string, std::string>& parameter) {
 // clang-format off
 constexpr ContainerRequest kContainerRequests[]{
     {"filesystem/linux", "container.mesos.image",
-     [](Wants wants) { return !wants.image.empty(); }, true},
+     [](SpecRef wants) { return !wants.image.empty(); }, true},
     {"filesystem/shared", "container.volumes",
-     [](Wants wants) { return !wants.volumes.empty(); }, true},
+     [](SpecRef wants) { return !wants.volumes.empty(); }, true},
     {"namespaces/pid", "container.linux_info.share_pid_namespace",
-     [](Wants wants) { return wants.own_pid_namespace && wants.image.empty(); }, true},
+     [](SpecRef wants) { return wants.own_pid_namespace && wants.image.empty(); }, true},
     {"namespaces/ipc", "container.linux_info.ipc_mode",
-     [](Wants wants) { return wants.own_ipc_namespace; }, true},
+     [](SpecRef wants) { return wants.own_ipc_namespace; }, true},
     {"namespaces/ipc", "container.linux_info.shm_size",
-     [](Wants wants) { return wants.shared_memory != 0; }, false},
+     [](SpecRef wants) { return wants.shared_memory != 0; }, false},
     {"namespaces/uts", "container.hostname",
-     [](Wants wants) { return !wants.hostname.empty() && wants.networks.empty(); }, false},
+     [](SpecRef wants) { return !wants.hostname.empty() && wants.networks.empty(); }, false},
     {"network/cni", "container.network_infos.name", chooses_network, true},
     {"network/cni", "container.network_infos.name",
-     [](Wants wants) { return !wants.networks.empty(); }, false},
+     [](SpecRef wants) { return !wants.networks.empty(); }, false},
     // The host name is applied only together with the named network. If the container ran in the
     // host's network instead, other programs could not reach it by that name.
     {"network/cni", "container.hostname",
-     [](Wants wants) { return !wants.hostname.empty() && !wants.networks.empty(); }, false},
+     [](SpecRef wants) { return !wants.hostname.empty() && !wants.networks.empty(); }, false},
     {"network/private", "labels: meseta.private_address",
-     [](Wants wants) { return !wants.private_address.empty(); }, true},
+     [](SpecRef wants) { return !wants.private_address.empty(); }, true},
     {"posix/rlimits", "container.rlimit_info",
-     [](Wants wants) { return !wants.limits.empty(); }, true},
+     [](SpecRef wants) { return !wants.limits.empty(); }, true},
     {"linux/capabilities", "container.linux_info.effective_capabilities",
-     [](Wants wants) { return wants.capabilities.has_value(); }, true},
+     [](SpecRef wants) { return wants.capabilities.has_value(); }, true},
     {"linux/capabilities", "container.linux_info.bounding_capabilities",
-     [](Wants wants) { return wants.bounding.has_value(); }, true},
+     [](SpecRef wants) { return wants.bounding.has_value(); }, true},
     {"linux/seccomp", "container.linux_info.seccomp.profile_name",
-     [](Wants wants) { return !wants.seccomp.empty(); }, true}};
+     [](SpecRef wants) { return !wants.seccomp.empty(); }, true}};
 // clang-format on
 
 // Returns an error if the container asks for a hard resource limit that is higher than the agent's
-// own. `plan.limits` must hold the container's limits in the same order as `wants.limits`.
-Result<void> check_not_raised(Wants wants, const ContainerPlan& plan) {
+// own. `plan.limits` must hold the container's limits in the same order as `spec.limits`.
+Result<void> check_hard_limits(SpecRef wants, const ContainerPlan& plan) {
   for (std::size_t i = 0; i < wants.limits.size(); ++i) {
     rlimit own{};
     getrlimit(static_cast<__rlimit_resource_t>(plan.limits[i].resource), &own);
@@ -81,13 +81,13 @@ std::span<const ContainerRequest> container_requests() { return kContainerReques
 bool asks_for(std::string_view isolator, const api::Container& wants) {
   return std::any_of(
       std::begin(kContainerRequests), std::end(kContainerRequests),
-      [&](const auto& each) { return each.isolator == isolator && each.made_by(wants); });
+      [&](const auto& each) { return each.isolator == isolator && each.is_requested(wants); });
 }
 
-Result<void> keep_rights(std::string_view isolator, const ContainerConfig& container,
-                         ContainerPlan& plan) {
+Result<void> prevent_escalation(std::string_view isolator, const ContainerConfig& container,
+                                ContainerPlan& plan) {
   if ((container.owner ? container.owner->uid : geteuid()) == 0) return {};
-  if (isolator == "posix/rlimits") return check_not_raised(container.wants, plan);
+  if (isolator == "posix/rlimits") return check_hard_limits(container.spec, plan);
   const auto not_granted = [&](const std::string& what) {
     return refuse(what +
                   " needs a task that runs as root, or --isolation=" + std::string(isolator));
@@ -97,7 +97,7 @@ Result<void> keep_rights(std::string_view isolator, const ContainerConfig& conta
   }
   // An image gets a new /proc. In the host's PID namespace, that /proc would show the processes
   // that the host hides with `hidepid`.
-  if (isolator == "filesystem/linux" && !container.wants.image.empty() &&
+  if (isolator == "filesystem/linux" && !container.spec.image.empty() &&
       (plan.namespaces & CLONE_NEWPID) == 0) {
     return not_granted(
         "container.linux_info.share_pid_namespace: in a container with an image, this setting");

@@ -17,7 +17,7 @@ namespace meseta {
 struct ContainerRequest {
   std::string_view isolator;
   const char* field;
-  bool (*made_by)(const api::Container&);
+  bool (*is_requested)(const api::Container&);
   // True if the field must not be ignored, because the task would lose data or isolation, or would
   // run a different program.
   bool essential;
@@ -29,8 +29,9 @@ struct ContainerRequest {
 // Makes sure that an isolator used on request gives a non-root task no privileges that its user
 // lacks. Call this function after `isolator` has added to `plan`. It returns an error if the plan
 // grants such privileges, and may set `no_new_privileges` in the plan.
-[[nodiscard]] Result<void> keep_rights(std::string_view isolator, const ContainerConfig& container,
-                                       ContainerPlan& plan);
+[[nodiscard]] Result<void> prevent_escalation(std::string_view isolator,
+                                              const ContainerConfig& container,
+                                              ContainerPlan& plan);
 
 // These two functions handle the fields that no isolator provides. The first returns an error for
 // an essential field, and the second returns warnings for the fields that are ignored.

@@ -66,11 +66,11 @@ std::set<DeviceNumber> read_only_device_numbers(const api::Container& wants) {
 // from writing to a device.
 Result<void> plan_read_only_devices(const ContainerConfig& container, const Cgroups& cgroups,
                                     ContainerPlan& plan) {
-  for (const std::string& path : container.wants.read_only_devices) {
+  for (const std::string& path : container.spec.read_only_devices) {
     if (path.starts_with("/dev/") && is_plain_path(path.substr(1))) continue;
     return refuse("devices: " + quote_input(path) + ": expected a path in /dev without ..");
   }
-  const std::set<DeviceNumber> numbers = read_only_device_numbers(container.wants);
+  const std::set<DeviceNumber> numbers = read_only_device_numbers(container.spec);
   if (numbers.empty()) return {};
   const auto controller = cgroups.enable("devices");
   if (!controller) return refuse("devices: ro needs a cgroup: " + controller.error().message);
@@ -88,7 +88,7 @@ bool has_restrictions(const api::Container& wants) {
 
 Result<void> plan_restrictions(const ContainerConfig& container, std::uint64_t added,
                                const Cgroups& cgroups, ContainerPlan& plan) {
-  const api::Container& wants = container.wants;
+  const api::Container& wants = container.spec;
   // If the agent is not root, its tasks have no capabilities anyway.
   if (wants.kept_capabilities && geteuid() == 0) {
     plan.bounding = plan.bounding.value_or(~std::uint64_t{0}) & (*wants.kept_capabilities | added);

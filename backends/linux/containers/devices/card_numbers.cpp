@@ -46,8 +46,9 @@ std::set<std::uint32_t> CardNumbers::assign(const std::vector<CdiCard>& cards, b
   std::vector<const CdiCard*> fresh;
   std::set<std::uint32_t> numbers;
   for (const CdiCard& card : cards) {
-    const auto known = std::find_if(missing.begin(), missing.end(),
-                                    [&](const auto& earlier) { return card.was(earlier.second); });
+    const auto known = std::find_if(missing.begin(), missing.end(), [&](const auto& earlier) {
+      return card.matches_nodes(earlier.second);
+    });
     if (known == missing.end()) {
       fresh.push_back(&card);
       continue;

@@ -171,11 +171,11 @@ std::vector<CdiCard> usable_devices(CdiDevices devices, CdiCards& found) {
 
 // Returns true if `device` represents several other devices, because it is a set of cards or a card
 // that is divided into parts.
-bool stands_for_others(const CdiCard& device, const std::vector<CdiCard>& all) {
+bool is_aggregate(const CdiCard& device, const std::vector<CdiCard>& all) {
   int contained = 0;
   for (const CdiCard& other : all) {
     if (&other == &device) continue;
-    if (other.answers_to(device.names.front())) return true;
+    if (other.has_name(device.names.front())) return true;
     if (has_nodes(device.nodes, other.nodes)) ++contained;
   }
   return contained > 1;
@@ -198,13 +198,13 @@ Result<void> check_separable(const std::vector<CdiCard>& cards) {
 
 }  // namespace
 
-bool CdiCard::answers_to(const std::string& name) const {
+bool CdiCard::has_name(const std::string& name) const {
   return std::any_of(names.begin(), names.end(), [&](const std::string& own) {
     return (card_index(own) + ":").starts_with(card_index(name) + ":");
   });
 }
 
-bool CdiCard::was(const std::set<DeviceNumber>& earlier) const {
+bool CdiCard::matches_nodes(const std::set<DeviceNumber>& earlier) const {
   return !earlier.empty() && (has_nodes(nodes, earlier) || has_nodes(earlier, nodes));
 }
 
@@ -227,7 +227,7 @@ Result<CdiCards> find_cdi_cards(const CdiSearch& search) {
                   " cards");
   }
   for (const CdiCard& device : distinct) {
-    if (!stands_for_others(device, distinct)) found.cards.push_back(device);
+    if (!is_aggregate(device, distinct)) found.cards.push_back(device);
   }
   if (found.cards.empty() && found.problem.empty()) {
     found.problem =

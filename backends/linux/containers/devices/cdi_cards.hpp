@@ -37,10 +37,10 @@ struct CdiCard {
 
   // Returns true if `name` is a name of this card, or of the physical card that it is a part of.
   // `0` and `gpu0` count as the same name.
-  [[nodiscard]] bool answers_to(const std::string& name) const;
+  [[nodiscard]] bool has_name(const std::string& name) const;
   // Returns true if a card that was recorded earlier with the nodes `earlier` is this card. One set
   // of nodes may be a subset of the other, because newer tools list more nodes.
-  [[nodiscard]] bool was(const std::set<DeviceNumber>& earlier) const;
+  [[nodiscard]] bool matches_nodes(const std::set<DeviceNumber>& earlier) const;
 };
 
 struct CdiCards {

@@ -41,7 +41,7 @@ class CdiMap {
   }
   [[nodiscard]] bool has(const char* key) const { return at(key).kind != YamlNode::Kind::Null; }
   // Returns `what` with the position of the field `key` as a prefix: `FILE:LINE:COLUMN: what`.
-  [[nodiscard]] std::string placed(const char* key, const std::string& what) const {
+  [[nodiscard]] std::string with_position(const char* key, const std::string& what) const {
     return findings_.sources().describe(at(key).place) + ": " + what;
   }
   void expect(bool holds, const char* key, const YamlNode& value, const std::string& what) const {
@@ -109,7 +109,8 @@ void read_cdi_node(const YamlNode& item, Findings& findings, DeviceEdits& edits)
       item, {"path", "hostPath", "type", "major", "minor", "fileMode", "permissions", "uid", "gid"},
       findings);
   const std::string type = map.text("type");
-  if (type == "p") return edits.others.push_back(map.placed("type", "a device node of type p"));
+  if (type == "p")
+    return edits.engine_only_edits.push_back(map.with_position("type", "a device node of type p"));
   map.expect(type.empty() || type == "b" || type == "c" || type == "u", "type", "b, c, u or p");
   DeviceNode node{.number = {.block = type == "b"}, .target = map.path("path")};
   node.source = map.text("hostPath").empty() ? node.target : map.path("hostPath");
@@ -141,14 +142,14 @@ void read_cdi_mount(const YamlNode& item, Findings& findings, DeviceEdits& edits
   const CdiMap map(item, {"hostPath", "containerPath", "type", "options"}, findings);
   if (const std::string type = map.text("type");
       !type.empty() && type != "bind" && type != "none") {
-    return edits.others.push_back(map.placed("type", "a mount of type " + type));
+    return edits.engine_only_edits.push_back(map.with_position("type", "a mount of type " + type));
   }
   DeviceEdits::Mount mount{.source = map.path("hostPath"), .target = map.path("containerPath")};
   for (const std::string& option : map.texts("options")) {
     if (const auto known = kOptions.find(option); known != kOptions.end()) {
       mount.attributes |= known->second;
     } else {
-      edits.others.push_back(map.placed("options", "the mount option " + option));
+      edits.engine_only_edits.push_back(map.with_position("options", "the mount option " + option));
     }
   }
   edits.mounts.push_back(std::move(mount));
@@ -163,7 +164,7 @@ void read_cdi_hook(const YamlNode& item, Findings& findings, DeviceEdits& edits)
   map.number("timeout", hook.timeout_seconds, kHookSecondsMax);
   map.expect(hook.timeout_seconds > 0, "timeout", "at least 1 second");
   if (stage == "createContainer") return edits.hooks.push_back(std::move(hook));
-  edits.others.push_back(map.placed("hookName", "a " + stage + " hook"));
+  edits.engine_only_edits.push_back(map.with_position("hookName", "a " + stage + " hook"));
 }
 
 DeviceEdits read_cdi_edits(const YamlNode& node, Findings& findings) {
@@ -181,9 +182,10 @@ DeviceEdits read_cdi_edits(const YamlNode& node, Findings& findings) {
       if (group != 0) edits.groups.push_back(group);
     }
   }
-  if (map.has("intelRdt")) edits.others.push_back(map.placed("intelRdt", "intelRdt"));
+  if (map.has("intelRdt"))
+    edits.engine_only_edits.push_back(map.with_position("intelRdt", "intelRdt"));
   if (!map.list("netDevices").empty())
-    edits.others.push_back(map.placed("netDevices", "netDevices"));
+    edits.engine_only_edits.push_back(map.with_position("netDevices", "netDevices"));
   return edits;
 }
 

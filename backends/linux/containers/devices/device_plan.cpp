@@ -51,9 +51,9 @@ struct DevicePlanCodec {
     fields(a.program, a.arguments, a.variables, a.timeout_seconds);
   }
   void field(DeviceEdits& a) {
-    fields(a.nodes, a.mounts, a.hooks, a.variables, a.groups, a.others);
+    fields(a.nodes, a.mounts, a.hooks, a.variables, a.groups, a.engine_only_edits);
   }
-  void field(DeviceRules& a) { fields(a.guarded, a.granted, a.others_closed); }
+  void field(DeviceRules& a) { fields(a.guarded, a.granted, a.denies_others); }
   void field(DevicePlan::Card& a) { fields(a.number, a.name, a.file, a.nodes); }
   void field(DevicePlan& a) { fields(a.edits, a.cards, a.cgroup, a.cgroup_version, a.rules); }
 

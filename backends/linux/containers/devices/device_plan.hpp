@@ -23,7 +23,7 @@ struct DeviceNumber {
 };
 
 struct DeviceNode {
-  static constexpr std::uint32_t kOfTask = ~0U;
+  static constexpr std::uint32_t kTaskOwner = ~0U;
 
   DeviceNumber number;
   // The allowed access in the notation of cgroups: read, write and mknod.
@@ -31,8 +31,8 @@ struct DeviceNode {
   std::string source;  // The path of the device node on the host.
   std::string target;  // The path of the device node in the container.
   std::uint32_t mode = 0666;
-  std::uint32_t uid = kOfTask;
-  std::uint32_t gid = kOfTask;
+  std::uint32_t uid = kTaskOwner;
+  std::uint32_t gid = kTaskOwner;
   friend bool operator==(const DeviceNode&, const DeviceNode&) = default;
 };
 
@@ -61,7 +61,7 @@ struct DeviceEdits {
   std::vector<std::string> variables;  // The environment variables to set, each as `NAME=value`.
   std::vector<std::uint32_t> groups;
   // A description of each further edit, which only a container engine with CDI support can apply.
-  std::vector<std::string> others;
+  std::vector<std::string> engine_only_edits;
 };
 
 // DeviceRules say which devices a cgroup may use. Harmless devices such as /dev/null are always
@@ -70,7 +70,7 @@ struct DeviceRules {
   // The devices that may not be used unless they are in `granted`.
   std::vector<DeviceNumber> guarded;
   std::vector<DeviceNode> granted;
-  bool others_closed = false;
+  bool denies_others = false;
 };
 
 struct DevicePlan {

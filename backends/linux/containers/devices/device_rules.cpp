@@ -45,7 +45,7 @@ std::map<DeviceNumber, int> accesses_by(const DeviceRules& rules) {
     }
   }
   for (const DeviceNumber& number : kHarmlessDevices) {
-    if (rules.others_closed || all.contains(number)) all[number] = kAllAccesses;
+    if (rules.denies_others || all.contains(number)) all[number] = kAllAccesses;
   }
   return all;
 }
@@ -106,7 +106,7 @@ std::string device_program(const DeviceRules& rules, bool decides = true) {
     program.push_back(kReturn);
   }
   if (decides) {
-    program.push_back({.code = kSet, .dst_reg = BPF_REG_0, .imm = rules.others_closed ? 0 : 1});
+    program.push_back({.code = kSet, .dst_reg = BPF_REG_0, .imm = rules.denies_others ? 0 : 1});
     program.push_back(kReturn);
   }
   return {reinterpret_cast<const char*>(program.data()), program.size() * sizeof(bpf_insn)};
@@ -136,7 +136,7 @@ void plan_device_rules(const DeviceRules& rules, int version, ContainerPlan::Cgr
     return;
   }
   std::erase_if(cgroup.settings, is_device_setting);
-  if (rules.others_closed) cgroup.settings.emplace_back("devices.deny", "a");
+  if (rules.denies_others) cgroup.settings.emplace_back("devices.deny", "a");
   for (DeviceSetting& each : device_settings(rules)) cgroup.settings.push_back(std::move(each));
 }
 

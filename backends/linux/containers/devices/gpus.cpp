@@ -30,7 +30,7 @@ void add_new_edits(const std::vector<Item>& items, std::vector<Item>& to) {
 void add_node_group(const DeviceNode& node, std::vector<std::uint32_t>& groups) {
   constexpr mode_t kForAll = S_IROTH | S_IWOTH;
   const auto add = [&](std::uint32_t group, mode_t mode) {
-    const bool needed = (mode & kForAll) != kForAll && group != DeviceNode::kOfTask;
+    const bool needed = (mode & kForAll) != kForAll && group != DeviceNode::kTaskOwner;
     if (needed && group != 0 && !node.number.block) add_new_edits({group}, groups);
   };
   add(node.gid, node.mode);
@@ -44,12 +44,12 @@ void add_edits(const DeviceEdits& edits, DeviceEdits& to) {
   add_new_edits(edits.hooks, to.hooks);
   add_new_edits(edits.variables, to.variables);
   add_new_edits(edits.groups, to.groups);
-  add_new_edits(edits.others, to.others);
+  add_new_edits(edits.engine_only_edits, to.engine_only_edits);
   for (const DeviceNode& node : edits.nodes) add_node_group(node, to.groups);
 }
 
 // Removes the prefix `KIND=` from `options.names`, and stores that kind in `options.search`.
-Result<void> settle_kind(Gpus::Options& options) {
+Result<void> extract_kind(Gpus::Options& options) {
   for (std::string& name : options.names) {
     const std::size_t sign = name.find('=');
     if (sign == std::string::npos) continue;
@@ -70,10 +70,10 @@ Result<void> keep_named_cards(const std::vector<std::string>& names,
   for (const std::string& name : names) {
     std::string known = "all";
     bool found = std::any_of(unusable.begin(), unusable.end(),
-                             [&](const CdiCard& card) { return card.answers_to(name); });
+                             [&](const CdiCard& card) { return card.has_name(name); });
     for (const CdiCard& card : cards) {
       known.append(", ").append(card.names.front());
-      if (name != "all" && !card.answers_to(name)) continue;
+      if (name != "all" && !card.has_name(name)) continue;
       kept.insert(card.names.front());
       found = true;
     }
@@ -87,7 +87,7 @@ Result<void> keep_named_cards(const std::vector<std::string>& names,
 }  // namespace
 
 Result<Gpus> Gpus::find(Options options) {
-  TRY(settle_kind(options));
+  TRY(extract_kind(options));
   auto found = find_cdi_cards(options.search);
   TRY(found);
   auto known = CardNumbers::read(options.numbers_file);
@@ -115,12 +115,12 @@ Result<Gpus> Gpus::find(Options options) {
 CdiCard* Gpus::present_card(std::uint32_t number, std::vector<CdiCard>& cards) const {
   if (!numbers_.contains(number)) return nullptr;
   const std::set<DeviceNumber>& nodes = known_.nodes().at(number);
-  const auto is_it = [&](const CdiCard& card) { return card.was(nodes); };
+  const auto is_it = [&](const CdiCard& card) { return card.matches_nodes(nodes); };
   const auto card = std::find_if(cards.begin(), cards.end(), is_it);
   if (card == cards.end()) return nullptr;
-  const auto is_its = [&](const auto& earlier) { return card->was(earlier.second); };
+  const auto matches = [&](const auto& earlier) { return card->matches_nodes(earlier.second); };
   const bool is_clear = std::count_if(card, cards.end(), is_it) == 1 &&
-                        std::count_if(known_.nodes().begin(), known_.nodes().end(), is_its) == 1;
+                        std::count_if(known_.nodes().begin(), known_.nodes().end(), matches) == 1;
   return is_clear || card->nodes == nodes ? &*card : nullptr;
 }
 
@@ -173,8 +173,8 @@ Result<void> check_cards(const ContainerPlan& plan, const std::vector<std::uint3
   const auto devices = parse_device_plan(plan.devices);
   if (!devices) return refuse(kDamagedDevicePlan);
   for (const std::uint32_t number : cards) {
-    const auto its = [&](const DevicePlan::Card& card) { return card.number == number; };
-    if (std::any_of(devices->cards.begin(), devices->cards.end(), its)) continue;
+    const auto has_number = [&](const DevicePlan::Card& card) { return card.number == number; };
+    if (std::any_of(devices->cards.begin(), devices->cards.end(), has_number)) continue;
     return refuse(
         "gpus: the task was allocated card " + std::to_string(number) +
         (devices->cgroup.empty()

@@ -37,7 +37,7 @@ const std::array<option, 21> kFlags{{{"uri", required_argument, nullptr, 'u'},
 
 // Applies `flag` to `uri`, the URI that precedes the flag. Returns false if the flag is not an
 // option of a URI.
-bool describe(FetchedUri& uri, int flag) {
+bool apply_uri_flag(FetchedUri& uri, int flag) {
   if (flag == 'o') uri.output = optarg;
   if (flag == 'x') uri.executable = true;
   if (flag == 'e') uri.extract = true;
@@ -66,7 +66,7 @@ std::int64_t* limit_of(FetchLimits& limits, int flag) {
 
 // Stores the value of `flag` in `limits`. Returns false if the flag is not a limit, or its value is
 // not a number in the allowed range.
-bool limit(FetchLimits& limits, int flag) {
+bool apply_limit_flag(FetchLimits& limits, int flag) {
   std::int64_t* const number = limit_of(limits, flag);
   if (number == nullptr) return false;
   const std::string_view text = optarg;
@@ -82,7 +82,7 @@ constexpr unsigned kNoId = ~0U;
 
 // Stores the value of --uid, --gid, --group or --report in `read`. Returns false for any other
 // flag, and for an invalid number.
-bool identify(FetchArguments& read, int flag) {
+bool apply_id_or_report_flag(FetchArguments& read, int flag) {
   if (flag != 'U' && flag != 'G' && flag != 'g' && flag != 'R') return false;
   unsigned number = kNoId;
   const char* const end = optarg + std::strlen(optarg);
@@ -122,8 +122,8 @@ Result<FetchArguments> read_arguments(int argc, char** argv) {
       read.hadoop_variables.emplace_back(optarg);
     } else if (flag == 'L' || flag == 'F') {
       (flag == 'L' ? read.kept.layers : read.kept.fetched) = optarg;
-    } else if ((read.uris.empty() || !describe(read.uris.back(), flag)) &&
-               !limit(read.limits, flag) && !identify(read, flag)) {
+    } else if ((read.uris.empty() || !apply_uri_flag(read.uris.back(), flag)) &&
+               !apply_limit_flag(read.limits, flag) && !apply_id_or_report_flag(read, flag)) {
       const std::string value = optarg != nullptr ? " " + std::string(optarg) : "";
       return refuse("unexpected --" + std::string(kFlags.at(which).name) + value);
     }

@@ -38,7 +38,7 @@ struct FetchArguments {
   FetchLimits limits;
   std::string cache;  // The folder of the cache. If empty, no cache is used.
   // The agent's folders of cached files, from which files may be removed to free disk space.
-  KeptFiles kept;
+  DownloadCaches kept;
   // The user who fetches the files. If unset, the process keeps its own user.
   std::optional<Owner> user;
   // The descriptor to which the cause of a failed fetch is written, or -1 for none.

@@ -31,14 +31,14 @@ namespace {
 
 constexpr const char* kLock = "lock";
 // The byte of the lock file that a process locks while it adds a file to the cache.
-constexpr off_t kKeeping = 0;
+constexpr off_t kStoreLockByte = 0;
 
 std::string cached_name(const std::string& uri) {
   const std::string name = percent_encoded(uri);
   return name.size() <= NAME_MAX && masked_uri(uri) == uri ? name : digest_of(uri);
 }
 
-off_t byte_of(const std::string& name) {
+off_t lock_byte_of(const std::string& name) {
   return static_cast<off_t>(1 + std::hash<std::string>()(name) % (std::size_t{1} << 62U));
 }
 
@@ -106,7 +106,7 @@ CacheEntry::CacheEntry(std::string folder, const std::string& uri, std::string s
   if (file_.get() >= 0) return;
   constexpr int kShared = O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC;
   lock_ = Descriptor(openat(folder_.get(), kLock, kShared, 0600));
-  lock_byte(lock_.get(), byte_of(name_));
+  lock_byte(lock_.get(), lock_byte_of(name_));
   // Earlier releases name every cached file by its URI. Rename such a file to `name_`.
   renameat(folder_.get(), percent_encoded(uri).c_str(), folder_.get(), name_.c_str());
   file_ = find();  // The process that held the lock may have fetched the file.
@@ -120,16 +120,16 @@ Descriptor CacheEntry::find() const {
   return file;
 }
 
-Result<void> CacheEntry::keep(const NewFile& fetched, std::int64_t bytes_max) const {
+Result<void> CacheEntry::store(const NewFile& fetched, std::int64_t bytes_max) const {
   if (folder_.get() < 0)
     return refuse(path_ + ": expected a folder that only this user can write to");
   if (fetched.size() > bytes_max) return refuse_larger_than(bytes_max);
-  if (!lock_byte(lock_.get(), kKeeping)) return refuse(path_ + "/lock: " + strerror(errno));
-  const auto room = [&] {
-    return check_room(lock_.get(), static_cast<std::uint64_t>(fetched.size()));
+  if (!lock_byte(lock_.get(), kStoreLockByte)) return refuse(path_ + "/lock: " + strerror(errno));
+  const auto has_room = [&] {
+    return check_free_space(lock_.get(), static_cast<std::uint64_t>(fetched.size()));
   };
-  remove_oldest(path_, bytes_max - fetched.size(), [&] { return room().has_value(); });
-  TRY(room());
+  remove_oldest(path_, bytes_max - fetched.size(), [&] { return has_room().has_value(); });
+  TRY(has_room());
   NewFile kept(bytes_max, folder_.get());
   return kept.create(name_, false)
       .and_then([&] { return copy_all(fetched.descriptor(), kept); })
@@ -137,7 +137,7 @@ Result<void> CacheEntry::keep(const NewFile& fetched, std::int64_t bytes_max) co
         // Sync before the rename, so that a crash cannot leave an incomplete file under the final
         // name.
         if (fdatasync(kept.descriptor()) != 0) return refuse(strerror(errno));
-        return kept.appear();
+        return kept.commit();
       });
 }
 

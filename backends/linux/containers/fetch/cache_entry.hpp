@@ -34,7 +34,7 @@ class CacheEntry {
 
   // Stores a copy of `fetched` in the cache. `bytes_max` is the size limit of the whole cache. An
   // error means only that the file is not cached, and does not affect the task.
-  [[nodiscard]] Result<void> keep(const NewFile& fetched, std::int64_t bytes_max) const;
+  [[nodiscard]] Result<void> store(const NewFile& fetched, std::int64_t bytes_max) const;
 
  private:
   [[nodiscard]] Descriptor find() const;

@@ -7,7 +7,7 @@
 
 namespace meseta {
 
-Result<std::int64_t> check_room(int file, std::uint64_t bytes) {
+Result<std::int64_t> check_free_space(int file, std::uint64_t bytes) {
   constexpr std::uint64_t kPartKept = 100;
   constexpr std::uint64_t kBytesKeptMax = std::uint64_t{1} << 30U;
   constexpr std::uint64_t kInodesKeptMin = 16;  // One file can need several new folders.

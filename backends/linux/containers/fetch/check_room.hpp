@@ -1,4 +1,4 @@
-// check_room() keeps downloads from filling a disk so far that the agent cannot write its own
+// check_free_space() keeps downloads from filling a disk so far that the agent cannot write its own
 // records.
 #pragma once
 
@@ -15,6 +15,6 @@ inline constexpr std::int64_t kInodeBytes = 4096;
 // Checks that `bytes` more bytes fit on the disk that holds the open `file`. Returns how many
 // further bytes may be written before the next check. Fails if the free space would drop below 1%
 // of the disk or 1 GiB, whichever is smaller, or if less than 1% of the inodes are free.
-[[nodiscard]] Result<std::int64_t> check_room(int file, std::uint64_t bytes);
+[[nodiscard]] Result<std::int64_t> check_free_space(int file, std::uint64_t bytes);
 
 }  // namespace meseta

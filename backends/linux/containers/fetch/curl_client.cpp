@@ -41,7 +41,7 @@ std::string header_of(CURL* curl, const char* name) {
 
 // Returns true if the error is transient, so that a retry may succeed. `why` is libcurl's error
 // text, which is the only way to distinguish an interrupted handshake from a server without TLS.
-bool is_passing(CURLcode code, long status, std::string_view why) {
+bool is_transient_failure(CURLcode code, long status, std::string_view why) {
   if (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR) {
     return status == 408 || status == 429 || status == 500 || (502 <= status && status <= 504);
   }
@@ -56,7 +56,7 @@ bool is_passing(CURLcode code, long status, std::string_view why) {
 
 // Returns true if the server could not be reached or timed out. The server or its network may be
 // restarting.
-bool is_absence(CURLcode code) {
+bool is_unreachable(CURLcode code) {
   return code == CURLE_COULDNT_CONNECT || code == CURLE_COULDNT_RESOLVE_HOST ||
          code == CURLE_COULDNT_RESOLVE_PROXY || code == CURLE_OPERATION_TIMEDOUT;
 }
@@ -116,15 +116,15 @@ struct CurlClient::Transfer {
     auto& self = *static_cast<Transfer*>(context);
     if (!std::exchange(self.latest.begun, true)) self.begin_body();
     self.latest.bytes += static_cast<std::int64_t>(size);
-    if (self.latest.wrong_range || !self.taken || self.too_long()) return 0;
+    if (self.latest.wrong_range || !self.sink_result || self.too_long()) return 0;
     if (self.latest.is_body) {
-      self.held = self.latest.bytes;
-      self.taken = self.sink.take({data, size});
+      self.sink_bytes = self.latest.bytes;
+      self.sink_result = self.sink.take({data, size});
     } else {
       self.latest.error_body.append(data,
                                     std::min(size, kErrorBodyMax - self.latest.error_body.size()));
     }
-    return self.taken ? size : 0;
+    return self.sink_result ? size : 0;
   }
 
   void begin_body() {
@@ -132,13 +132,13 @@ struct CurlClient::Transfer {
     if (status == 200) {
       latest.is_body = true;
       clear();
-      version = header_of(curl, "ETag");
+      etag = header_of(curl, "ETag");
       // A weak ETag does not guarantee identical bytes, so it cannot be used to resume.
-      if (version.starts_with("W/")) version.clear();
+      if (etag.starts_with("W/")) etag.clear();
     } else if (resumes() && (status == 206 || status == 416)) {
       latest.is_body = header_of(curl, "Content-Range").starts_with("bytes " + range());
       latest.wrong_range = !latest.is_body;
-      latest.bytes = held;
+      latest.bytes = sink_bytes;
     }
   }
 
@@ -147,13 +147,14 @@ struct CurlClient::Transfer {
   void end_body(CURLcode code) {
     if (!latest.begun && (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR)) begin_body();
     if (code == CURLE_OK && latest.is_body && status_of(curl) == 206) {
-      latest.wrong_range = !header_of(curl, "Content-Range").ends_with("/" + std::to_string(held));
+      latest.wrong_range =
+          !header_of(curl, "Content-Range").ends_with("/" + std::to_string(sink_bytes));
     }
     if (latest.wrong_range) clear();
   }
 
   void clear() {
-    if (std::exchange(held, 0) > 0) taken = sink.clear();
+    if (std::exchange(sink_bytes, 0) > 0) sink_result = sink.clear();
   }
 
   [[nodiscard]] std::chrono::seconds retry_after() const {
@@ -173,8 +174,8 @@ struct CurlClient::Transfer {
   // must be no further attempt: too many have failed, the server asks for too long a pause, or the
   // pause would exceed the time limit.
   [[nodiscard]] std::optional<std::chrono::milliseconds> pause_after_failure() {
-    if (resumes() && held > furthest) {
-      furthest = held;
+    if (resumes() && sink_bytes > sink_bytes_max) {
+      sink_bytes_max = sink_bytes;
       failures = 0;
     }
     if (++failures == kFailuresMax || attempts == kAttemptsMax) return std::nullopt;
@@ -191,9 +192,9 @@ struct CurlClient::Transfer {
     return request.seconds_max == 0 ? 0 : std::max(1L, request.seconds_max * 1000 - spent);
   }
   [[nodiscard]] bool resumes() const {
-    return held > 0 && request.form.empty() && (request.immutable || !version.empty());
+    return sink_bytes > 0 && request.form.empty() && (request.immutable || !etag.empty());
   }
-  [[nodiscard]] std::string range() const { return std::to_string(held) + "-"; }
+  [[nodiscard]] std::string range() const { return std::to_string(sink_bytes) + "-"; }
   [[nodiscard]] bool too_long() const { return latest.bytes > request.bytes_max; }
 
   struct Attempt {
@@ -206,21 +207,21 @@ struct CurlClient::Transfer {
     // attempts.
     std::int64_t bytes = 0;
     std::string error_body;
-    std::array<char, CURL_ERROR_SIZE> why{};
+    std::array<char, CURL_ERROR_SIZE> error_buffer{};
   };
 
   CURL* curl;
   const Request& request;
   const Sink& sink;
   SteadyClock::time_point begun = SteadyClock::now();
-  std::int64_t held = 0;  // The number of bytes that the sink holds.
+  std::int64_t sink_bytes = 0;  // The number of bytes that the sink holds.
   // The ETag of the body in the sink, or empty if the server sent no strong ETag.
-  std::string version;
+  std::string etag;
   // The largest value that `held` has had after a failed attempt. It is used to detect progress.
-  std::int64_t furthest = 0;
+  std::int64_t sink_bytes_max = 0;
   int attempts = 0;
   int failures = 0;
-  Result<void> taken;
+  Result<void> sink_result;
   Attempt latest;
 };
 
@@ -237,8 +238,7 @@ CURLcode CurlClient::attempt(Transfer& transfer) {
   for (const std::string& header : request.headers) list = curl_slist_append(list, header.c_str());
   if (transfer.resumes()) {
     list = curl_slist_append(list, ("Range: bytes=" + transfer.range()).c_str());
-    if (!request.immutable)
-      list = curl_slist_append(list, ("If-Range: " + transfer.version).c_str());
+    if (!request.immutable) list = curl_slist_append(list, ("If-Range: " + transfer.etag).c_str());
   }
   const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers(list,
                                                                             curl_slist_free_all);
@@ -256,7 +256,7 @@ CURLcode CurlClient::attempt(Transfer& transfer) {
   set(CURLOPT_LOW_SPEED_LIMIT, 1L);
   set(CURLOPT_LOW_SPEED_TIME, options_.stall_seconds_max);
   set(CURLOPT_USERAGENT, options_.user_agent.c_str());
-  set(CURLOPT_ERRORBUFFER, transfer.latest.why.data());
+  set(CURLOPT_ERRORBUFFER, transfer.latest.error_buffer.data());
   set(CURLOPT_HTTPHEADER, headers.get());
   set(CURLOPT_WRITEFUNCTION, &Transfer::receive);
   set(CURLOPT_WRITEDATA, &transfer);
@@ -282,9 +282,10 @@ Result<CurlClient::Answer> CurlClient::send(const Request& request, const Sink& 
   CURLcode code = CURLE_OK;
   for (;;) {
     code = attempt(transfer);
-    TRY(transfer.taken);
-    const bool again = latest.wrong_range || is_passing(code, status_of(curl), latest.why.data()) ||
-                       (options_.waits_for_server && is_absence(code));
+    TRY(transfer.sink_result);
+    const bool again = latest.wrong_range ||
+                       is_transient_failure(code, status_of(curl), latest.error_buffer.data()) ||
+                       (options_.waits_for_server && is_unreachable(code));
     if (!again) break;
     const auto pause = transfer.pause_after_failure();
     if (!pause) break;
@@ -293,19 +294,20 @@ Result<CurlClient::Answer> CurlClient::send(const Request& request, const Sink& 
   if (latest.wrong_range)
     return refuse(
         "the download was interrupted, and the server did not resume it at the requested position");
-  if (transfer.too_long() || code == CURLE_FILESIZE_EXCEEDED) return refuse(options_.too_long);
+  if (transfer.too_long() || code == CURLE_FILESIZE_EXCEEDED)
+    return refuse(options_.too_long_message);
   if (code == CURLE_OK && latest.is_body) {
     return Answer{.status = 200, .digest = header_of(curl, "Docker-Content-Digest")};
   }
   transfer.clear();
-  TRY(transfer.taken);
+  TRY(transfer.sink_result);
   if (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR) {
     return Answer{.status = status_of(curl),
                   .challenge = challenge_of(curl),
                   .error_body = latest.error_body,
-                  .attempts = transfer.attempts_text()};
+                  .attempts_text = transfer.attempts_text()};
   }
-  const std::string error = error_of(code, latest.why.data()) + transfer.attempts_text();
+  const std::string error = error_of(code, latest.error_buffer.data()) + transfer.attempts_text();
   if (code == CURLE_SSL_CONNECT_ERROR) return Answer{.tls_error = error};
   return refuse(error);
 }

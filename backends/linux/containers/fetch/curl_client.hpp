@@ -28,7 +28,7 @@ class CurlClient {
   struct Options {
     std::string user_agent;  // The User-Agent header. Some servers refuse clients that send none.
     // The error message for a body that is larger than Request::bytes_max.
-    std::string too_long = "the answer is too long";
+    std::string too_long_message = "the answer is too long";
     bool uses_proxy = true;  // If true, the proxy named in the environment is used.
     bool follows_https_to_http = false;
     // If true, the body is not read when the status is an error or the announced length is too
@@ -62,7 +62,7 @@ class CurlClient {
     std::string error_body;  // The beginning of the response body, if the status is not 200.
     // A suffix for an error message that says why the client stopped retrying, such as " (4
     // attempts)". It may be empty.
-    std::string attempts;
+    std::string attempts_text;
     std::string digest;  // The value of Docker-Content-Digest.
   };
   // A Sink receives the response body in parts through `take`. `clear` discards all parts received

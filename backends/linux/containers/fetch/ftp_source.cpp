@@ -17,12 +17,12 @@ struct FtpTransfer {
   static std::size_t receive(char* data, std::size_t /*always 1*/, std::size_t size,
                              void* context) {
     auto& self = *static_cast<FtpTransfer*>(context);
-    self.taken = self.file.write({data, size});
-    return self.taken ? size : 0;
+    self.write_result = self.file.write({data, size});
+    return self.write_result ? size : 0;
   }
 
   NewFile& file;
-  Result<void> taken;
+  Result<void> write_result;
 };
 
 }  // namespace
@@ -46,7 +46,7 @@ Result<void> copy_by_ftp(const std::string& url, const FetchLimits& limits, NewF
   set(CURLOPT_WRITEDATA, &transfer);
   CurlClient::trust_authorities(curl.get());
   const CURLcode code = curl_easy_perform(curl.get());
-  TRY(transfer.taken);
+  TRY(transfer.write_result);
   if (code == CURLE_OK) return {};
   return refuse(why.front() != '\0' ? why.data() : curl_easy_strerror(code));
 }

@@ -27,8 +27,8 @@ constexpr int kNotStarted = 127;
 
 // Replaces this process with `hadoop fs -cat URI`. With `-cat`, the data pass through the fetcher,
 // so the size limit applies and `hadoop` itself writes no file.
-[[noreturn]] void be_hadoop(const std::string& uri, const FetchArguments& arguments, int output,
-                            int errors) {
+[[noreturn]] void exec_hadoop(const std::string& uri, const FetchArguments& arguments, int output,
+                              int errors) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   std::vector<std::string> words{arguments.hadoop, "fs", "-cat", uri};
   std::vector<std::string> variables = arguments.hadoop_variables;
@@ -43,7 +43,7 @@ constexpr int kNotStarted = 127;
   _exit(kNotStarted);
 }
 
-Result<void> take_all(int input, const FetchLimits& limits, NewFile& file) {
+Result<void> copy_hadoop_output(int input, const FetchLimits& limits, NewFile& file) {
   const auto patience = static_cast<int>(std::min<std::int64_t>(limits.stall_seconds_max, 86'400));
   std::vector<char> data(1 << 16);
   for (;;) {
@@ -86,11 +86,11 @@ Result<void> copy_with_hadoop(const std::string& uri, const FetchArguments& argu
   if (errors.get() < 0 || pipe2(ends.data(), O_CLOEXEC) != 0) return refuse(strerror(errno));
   const Descriptor input(ends[0]);
   const pid_t child = fork();
-  if (child == 0) be_hadoop(uri, arguments, ends[1], errors.get());
+  if (child == 0) exec_hadoop(uri, arguments, ends[1], errors.get());
   const int error = errno;
   close(ends[1]);
   if (child < 0) return refuse(strerror(error));
-  const auto taken = take_all(input.get(), arguments.limits, file);
+  const auto taken = copy_hadoop_output(input.get(), arguments.limits, file);
   if (!taken) kill(child, SIGKILL);
   int status = 0;
   waitpid(child, &status, 0);

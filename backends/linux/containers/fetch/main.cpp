@@ -58,7 +58,7 @@ Result<void> copy_cached(const Source& source, const std::string& uri,
   const CacheEntry entry(arguments.cache, uri, source.sha256);
   if (entry.file() >= 0) return copy_all(entry.file(), file);
   return copy(source, arguments, file).map([&] {
-    const auto kept = entry.keep(file, arguments.limits.cache_bytes_max);
+    const auto kept = entry.store(file, arguments.limits.cache_bytes_max);
     if (kept) return;
     std::fprintf(stderr, "%s: not cached: %s\n", masked_uri(uri).c_str(),
                  kept.error().message.c_str());
@@ -79,7 +79,7 @@ Result<std::int64_t> fetch(const FetchedUri& uri, const FetchArguments& argument
                    ? copy_cached(*source, uri.value, arguments, file)
                    : copy(*source, arguments, file);
       })
-      .and_then([&] { return file.appear(); })
+      .and_then([&] { return file.commit(); })
       .and_then([&] {
         return uri.extract ? unpack(file.descriptor(), name, limits.unpacked_bytes_max)
                            : Result<void>();
@@ -87,7 +87,7 @@ Result<std::int64_t> fetch(const FetchedUri& uri, const FetchArguments& argument
       .map([&] { return file.size(); });
 }
 
-std::string readable(std::int64_t bytes) {
+std::string format_fetched_size(std::int64_t bytes) {
   constexpr std::array kUnits{"bytes", "KiB", "MiB", "GiB"};
   std::size_t unit = 0;
   for (; bytes >= 1024 && unit + 1 < kUnits.size(); ++unit) bytes /= 1024;
@@ -97,7 +97,7 @@ std::string readable(std::int64_t bytes) {
 // Switches to `user` and makes the process non-dumpable, because a proxy address in the environment
 // can contain a password. The user cannot read the environment or the memory of a non-dumpable
 // process, not even through a URI such as /proc/self/environ.
-Result<void> become(const Owner& user) {
+Result<void> switch_user(const Owner& user) {
   CurlClient::read_authorities();
   if (setgroups(user.groups.size(), user.groups.data()) != 0 ||
       setresgid(user.gid, user.gid, user.gid) != 0 ||
@@ -116,8 +116,8 @@ Result<void> fetch_all(FetchArguments arguments) {
   if (arguments.user && !arguments.cache.empty() && !arguments.kept.fetched.empty()) {
     arguments.cache = cache_of(*arguments.user, arguments.kept.fetched);
   }
-  const RoomMaker room(arguments.kept);
-  if (arguments.user) TRY(become(*arguments.user));
+  const CacheEvictor room_maker(arguments.kept);
+  if (arguments.user) TRY(switch_user(*arguments.user));
   for (const FetchedUri& uri : arguments.uris) {
     const std::string shown = masked_uri(uri.value);
     const Result<std::int64_t> size = fetch(uri, arguments);
@@ -125,7 +125,7 @@ Result<void> fetch_all(FetchArguments arguments) {
       return refuse("cannot fetch " + shown_line(shown, kUriShownMax) + ": " +
                     size.error().message);
     }
-    std::fprintf(stderr, "fetched %s (%s)\n", shown.c_str(), readable(*size).c_str());
+    std::fprintf(stderr, "fetched %s (%s)\n", shown.c_str(), format_fetched_size(*size).c_str());
   }
   return {};
 }

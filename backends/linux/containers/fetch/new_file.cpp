@@ -46,7 +46,7 @@ Result<void> NewFile::create(const std::string& name, bool executable) {
   const fs::path path(name);
   if (!stays_below(path))
     return refuse("invalid file name '" + name + "'; expected a path in the sandbox, without ..");
-  RoomMaker::expect(kInodeBytes);
+  CacheEvictor::make_room(kInodeBytes);
   folder_ = open_folder(root_, path.parent_path());
   if (folder_.get() < 0) return refuse(path.parent_path().string() + ": " + strerror(errno));
   name_ = path.filename();
@@ -62,7 +62,7 @@ Result<void> NewFile::create(const std::string& name, bool executable) {
 Result<void> NewFile::write(std::string_view data) {
   size_ += static_cast<std::int64_t>(data.size());
   if (size_ > bytes_max_) return refuse_larger_than(bytes_max_);
-  RoomMaker::expect(data.size());
+  CacheEvictor::make_room(data.size());
   while (!data.empty()) {
     const ssize_t written = ::write(file_.get(), data.data(), data.size());
     if (written < 0) return refuse(name_ + ": " + strerror(errno));
@@ -77,7 +77,7 @@ Result<void> NewFile::clear() {
   return refuse(name_ + ": " + strerror(errno));
 }
 
-Result<void> NewFile::appear() {
+Result<void> NewFile::commit() {
   if (renameat(folder_.get(), temporary_.c_str(), folder_.get(), name_.c_str()) != 0) {
     return refuse(name_ + ": " + strerror(errno));
   }

@@ -1,6 +1,6 @@
 // NewFile writes a file into the sandbox or into the cache.
 //
-// The file is written under a temporary name in its folder. When it is complete, appear() gives it
+// The file is written under a temporary name in its folder. When it is complete, commit() gives it
 // its final name, replacing any existing file. Symbolic links in the path are never followed,
 // because an unpacked archive may have created them.
 #pragma once
@@ -34,7 +34,7 @@ class NewFile {
   [[nodiscard]] Result<void> create(const std::string& name, bool executable);
   [[nodiscard]] Result<void> write(std::string_view data);
   [[nodiscard]] Result<void> clear();
-  [[nodiscard]] Result<void> appear();
+  [[nodiscard]] Result<void> commit();
 
   // Returns the file's descriptor, which is open for both reading and writing.
   [[nodiscard]] int descriptor() const { return file_.get(); }
@@ -47,7 +47,7 @@ class NewFile {
   Descriptor folder_;
   Descriptor file_;
   std::string name_;  // The final name of the file within its folder.
-  // The name of the file until appear() renames it. It is empty afterwards.
+  // The name of the file until commit() renames it. It is empty afterwards.
   std::string temporary_;
 };
 

@@ -13,14 +13,14 @@ namespace meseta {
 
 namespace {
 
-RoomMaker* present_maker = nullptr;
+CacheEvictor* current_maker = nullptr;
 
 // The main loop of the child process, which frees disk space for each byte count that arrives on
 // `line`. It exits when nothing is left to remove, or when the fetcher exits.
-[[noreturn]] void serve_room(const KeptFiles& kept, int sandbox, int line) {
+[[noreturn]] void serve_space_requests(const DownloadCaches& kept, int sandbox, int line) {
   std::size_t bytes = 0;
   bool found = true;
-  const auto enough = [&] { return found = check_room(sandbox, bytes).has_value(); };
+  const auto enough = [&] { return found = check_free_space(sandbox, bytes).has_value(); };
   while (found && recv(line, &bytes, sizeof bytes, 0) > 0) {
     make_room(kept, sandbox, enough);
     send(line, &bytes, sizeof bytes, MSG_NOSIGNAL);
@@ -30,36 +30,36 @@ RoomMaker* present_maker = nullptr;
 
 }  // namespace
 
-RoomMaker::RoomMaker(const KeptFiles& kept)
+CacheEvictor::CacheEvictor(const DownloadCaches& kept)
     : sandbox_(open(".", O_RDONLY | O_DIRECTORY | O_CLOEXEC)) {
   if (kept.layers.empty() && kept.fetched.empty()) return;
   std::array<int, 2> ends{};
   if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0) return;
-  line_ = Descriptor(ends[0]);
+  socket_ = Descriptor(ends[0]);
   const Descriptor other(ends[1]);
   child_ = fork();
   if (child_ == 0) {
-    line_ = Descriptor();
-    serve_room(kept, sandbox_.get(), other.get());
+    socket_ = Descriptor();
+    serve_space_requests(kept, sandbox_.get(), other.get());
   }
-  present_maker = this;
+  current_maker = this;
 }
 
-RoomMaker::~RoomMaker() {
-  present_maker = nullptr;
-  line_ = Descriptor();
+CacheEvictor::~CacheEvictor() {
+  current_maker = nullptr;
+  socket_ = Descriptor();
   if (child_ > 0) waitpid(child_, nullptr, 0);
 }
 
-void RoomMaker::expect(std::size_t bytes) {
-  if (present_maker == nullptr) return;
-  RoomMaker& self = *present_maker;
+void CacheEvictor::make_room(std::size_t bytes) {
+  if (current_maker == nullptr) return;
+  CacheEvictor& self = *current_maker;
   self.unchecked_ -= static_cast<std::int64_t>(bytes);
   if (self.unchecked_ >= 0) return;
-  const auto room = check_room(self.sandbox_.get(), bytes);
-  self.unchecked_ = room.value_or(0);
-  if (room || send(self.line_.get(), &bytes, sizeof bytes, MSG_NOSIGNAL) < 0) return;
-  recv(self.line_.get(), &bytes, sizeof bytes, 0);
+  const auto free_bytes = check_free_space(self.sandbox_.get(), bytes);
+  self.unchecked_ = free_bytes.value_or(0);
+  if (free_bytes || send(self.socket_.get(), &bytes, sizeof bytes, MSG_NOSIGNAL) < 0) return;
+  recv(self.socket_.get(), &bytes, sizeof bytes, 0);
 }
 
 }  // namespace meseta

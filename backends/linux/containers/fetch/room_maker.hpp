@@ -1,9 +1,9 @@
-// RoomMaker removes the agent's cached image layers and fetched files when a fetch needs their disk
-// space for the sandbox.
+// CacheEvictor removes the agent's cached image layers and fetched files when a fetch needs their
+// disk space for the sandbox.
 //
 // The task's user is not allowed to remove them, so a child process that keeps the agent's
 // privileges does it. The child receives nothing but byte counts. A process can have at most one
-// RoomMaker.
+// CacheEvictor.
 #pragma once
 
 #include <sys/types.h>
@@ -16,20 +16,20 @@
 
 namespace meseta {
 
-class RoomMaker {
+class CacheEvictor {
  public:
-  explicit RoomMaker(const KeptFiles& kept);
-  RoomMaker(const RoomMaker&) = delete;
-  RoomMaker& operator=(const RoomMaker&) = delete;
-  ~RoomMaker();
+  explicit CacheEvictor(const DownloadCaches& kept);
+  CacheEvictor(const CacheEvictor&) = delete;
+  CacheEvictor& operator=(const CacheEvictor&) = delete;
+  ~CacheEvictor();
 
   // Tries to free enough disk space for `bytes` bytes. Call it before writing them. It reports no
   // error: if the disk is still full, the write fails.
-  static void expect(std::size_t bytes);
+  static void make_room(std::size_t bytes);
 
  private:
   Descriptor sandbox_;
-  Descriptor line_;  // The socket to the child process.
+  Descriptor socket_;  // The socket to the child process.
   pid_t child_ = -1;
   // The number of bytes that may be written before free space is checked again.
   std::int64_t unchecked_ = 0;

@@ -26,7 +26,7 @@ namespace {
 
 std::string last_part(const std::string& path) { return path.substr(path.rfind('/') + 1); }
 
-std::string part(CURLU* url, CURLUPart which) {
+std::string url_part(CURLU* url, CURLUPart which) {
   char* text = nullptr;
   if (curl_url_get(url, which, &text, 0) != CURLUE_OK) return "";
   const std::unique_ptr<char, decltype(&curl_free)> owner(text, curl_free);
@@ -44,7 +44,7 @@ Result<void> copy_file(const std::string& path, NewFile& file) {
 
 Result<void> download(const std::string& url, const FetchLimits& limits, NewFile& file) {
   CurlClient client({.user_agent = "meseta-fetch",
-                     .too_long = refuse_larger_than(limits.bytes_max).value().message,
+                     .too_long_message = refuse_larger_than(limits.bytes_max).value().message,
                      .follows_https_to_http = true,
                      .stops_early = true,
                      .redirects_max = limits.redirects_max,
@@ -57,7 +57,7 @@ Result<void> download(const std::string& url, const FetchLimits& limits, NewFile
   if (answer->status == 200) return {};
   if (!answer->tls_error.empty()) return refuse(answer->tls_error);
   return refuse("server answered " + std::to_string(answer->status) + "; expected 200" +
-                answer->attempts);
+                answer->attempts_text);
 }
 
 Result<void> read_all(int file, const std::function<Result<void>(std::string_view)>& take) {
@@ -71,18 +71,18 @@ Result<void> read_all(int file, const std::function<Result<void>(std::string_vie
   }
 }
 
-Result<Source> place_of(const std::string& uri) {
+Result<Source> parse_location(const std::string& uri) {
   for (const std::string_view start : {"/", "file:///", "file://localhost/"}) {
     if (!uri.starts_with(start)) continue;
     const std::string path = uri.substr(start.size() - 1);
     const bool executable = access(path.c_str(), X_OK) == 0;
-    return Source{.place = path, .name = last_part(path), .executable = executable};
+    return Source{.location = path, .name = last_part(path), .executable = executable};
   }
   if (is_for_hadoop(uri))
-    return Source{.kind = Source::Kind::Hadoop, .place = uri, .name = last_part(uri)};
+    return Source{.kind = Source::Kind::Hadoop, .location = uri, .name = last_part(uri)};
   const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> url(curl_url(), curl_url_cleanup);
   curl_url_set(url.get(), CURLUPART_URL, uri.c_str(), 0);
-  const std::string scheme = part(url.get(), CURLUPART_SCHEME);
+  const std::string scheme = url_part(url.get(), CURLUPART_SCHEME);
   const bool is_ftp = uri.starts_with("ftp://") || uri.starts_with("ftps://");
   if (uri.find("://") == std::string::npos && ("/" + uri + "/").find("/../") != std::string::npos)
     return refuse("a relative path cannot contain '..'; expected an absolute path");
@@ -91,22 +91,22 @@ Result<Source> place_of(const std::string& uri) {
         "expected http://, https://, ftp://, hdfs://, s3a://, file:/// or an absolute path");
   }
   return Source{.kind = is_ftp ? Source::Kind::Ftp : Source::Kind::Http,
-                .place = uri,
-                .name = last_part(part(url.get(), CURLUPART_PATH))};
+                .location = uri,
+                .name = last_part(url_part(url.get(), CURLUPART_PATH))};
 }
 
 Result<void> copy_unchecked(const Source& source, const FetchArguments& arguments, NewFile& file) {
   switch (source.kind) {
     case Source::Kind::Http:
-      return download(source.place, arguments.limits, file);
+      return download(source.location, arguments.limits, file);
     case Source::Kind::Ftp:
-      return copy_by_ftp(source.place, arguments.limits, file);
+      return copy_by_ftp(source.location, arguments.limits, file);
     case Source::Kind::Hadoop:
-      return copy_with_hadoop(source.place, arguments, file);
+      return copy_with_hadoop(source.location, arguments, file);
     case Source::Kind::File:
       break;
   }
-  return copy_file(source.place, file);
+  return copy_file(source.location, file);
 }
 
 }  // namespace
@@ -114,7 +114,7 @@ Result<void> copy_unchecked(const Source& source, const FetchArguments& argument
 Result<Source> source_of(const std::string& uri) {
   constexpr std::string_view kDemand = "#sha256=";
   const std::size_t end = uri.find(kDemand);
-  auto source = place_of(uri.substr(0, end));
+  auto source = parse_location(uri.substr(0, end));
   if (!source || end == std::string::npos) return source;
   source->sha256 = uri.substr(end + kDemand.size());
   const bool digits =

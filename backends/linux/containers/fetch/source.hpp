@@ -17,8 +17,8 @@ struct Source {
   enum class Kind : std::uint8_t { File, Http, Ftp, Hadoop };
 
   Kind kind = Kind::File;
-  std::string place;  // The path for a local file, and the URL for all other kinds.
-  std::string name;   // The last component of the path. It may be empty.
+  std::string location;  // The path for a local file, and the URL for all other kinds.
+  std::string name;      // The last component of the path. It may be empty.
   bool executable = false;
   // The digest that the file must have, in hexadecimal. If empty, any digest is accepted.
   std::string sha256;

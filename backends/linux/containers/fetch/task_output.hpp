@@ -10,7 +10,7 @@ namespace meseta {
 
 // Returns `path`, with `.fetched` appended to its first component if that component is `stdout` or
 // `stderr`.
-[[nodiscard]] inline std::string beside_task_output(std::string path) {
+[[nodiscard]] inline std::string avoid_output_names(std::string path) {
   for (const std::filesystem::path& part : std::filesystem::path(path)) {
     const std::string& name = part.native();
     if (name == "stdout" || name == "stderr")
@@ -20,9 +20,9 @@ namespace meseta {
   return path;
 }
 
-// Returns beside_task_output(path), and prints a warning if the result differs from `path`.
+// Returns avoid_output_names(path), and prints a warning if the result differs from `path`.
 [[nodiscard]] inline std::string place_in_sandbox(const std::string& path) {
-  std::string place = beside_task_output(path);
+  std::string place = avoid_output_names(path);
   if (place != path)
     std::fprintf(stderr, "%s holds the task's output, so the fetched file is saved as %s\n",
                  path.c_str(), place.c_str());

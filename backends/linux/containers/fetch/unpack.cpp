@@ -62,7 +62,7 @@ Result<void> write_entry(archive* reader, archive* disk, const char* name, std::
     if (read < ARCHIVE_OK) return refuse_entry(name, reader);
     left -= static_cast<std::int64_t>(size);
     if (left < 0) return {};
-    RoomMaker::expect(size);
+    CacheEvictor::make_room(size);
     if (archive_write_data_block(disk, data, size, offset) < ARCHIVE_OK) {
       return refuse_entry(name, disk);
     }
@@ -89,9 +89,9 @@ Result<void> unpack_archive(int file, const std::string& name, std::int64_t byte
     const char* const path = place.c_str();
     archive_entry_copy_pathname(entry, path);
     if (const char* const original = archive_entry_hardlink(entry)) {
-      archive_entry_copy_hardlink(entry, beside_task_output(original).c_str());
+      archive_entry_copy_hardlink(entry, avoid_output_names(original).c_str());
     }
-    RoomMaker::expect(kInodeBytes);
+    CacheEvictor::make_room(kInodeBytes);
     if (archive_write_header(disk.get(), entry) < ARCHIVE_WARN) {
       return refuse_entry(path, disk.get());
     }
@@ -124,7 +124,7 @@ Result<void> gunzip(int file, const std::string& name, std::int64_t bytes_max) {
   int error = Z_OK;
   const char* const why = gzerror(reader.get(), &error);
   if (error != Z_OK) return refuse(name + ": " + why);
-  return unpacked.appear();
+  return unpacked.commit();
 }
 
 }  // namespace

@@ -23,7 +23,7 @@ class LostAgentHook final : public Observer {
   void handled(const Handled& what, std::span<const Want> wants) override;
 
  private:
-  void tell(AgentId agent) const;
+  void notify(AgentId agent) const;
 
   Hook* hook_;
   const Master& master_;

@@ -19,7 +19,7 @@ AgentWatch::AgentWatch(const char* life) {
   seconds_max_ = std::atoi(life);
 }
 
-int AgentWatch::pause() const {
+int AgentWatch::poll_seconds() const {
   return lock_ == nullptr ? 3600 : std::clamp(seconds_max_ / 10, 1, 60);
 }
 
@@ -29,8 +29,8 @@ bool AgentWatch::expired() {
   const bool agent = file >= 0 && flock(file, LOCK_SH | LOCK_NB) != 0;
   if (file >= 0) close(file);
   const auto now = std::chrono::steady_clock::now();
-  if (agent) seen_ = now;
-  return now - seen_ >= std::chrono::seconds(seconds_max_);
+  if (agent) last_seen_ = now;
+  return now - last_seen_ >= std::chrono::seconds(seconds_max_);
 }
 
 }  // namespace meseta::init

@@ -12,7 +12,7 @@ class AgentWatch {
 
   // Returns the number of seconds to wait between two calls of expired(). The interval is long,
   // because each check wakes this process up.
-  [[nodiscard]] int pause() const;
+  [[nodiscard]] int poll_seconds() const;
   // Checks whether an agent is running. Returns true if no agent has been seen for longer than LIFE
   // allows.
   bool expired();
@@ -20,7 +20,7 @@ class AgentWatch {
  private:
   const char* lock_ = nullptr;
   int seconds_max_ = 0;
-  std::chrono::steady_clock::time_point seen_ = std::chrono::steady_clock::now();
+  std::chrono::steady_clock::time_point last_seen_ = std::chrono::steady_clock::now();
 };
 
 }  // namespace meseta::init

@@ -57,9 +57,10 @@ std::string cgroup_of(const ContainerPlan& plan, const Hierarchy& hierarchy,
     line.remove_prefix(line.find(':') + 1);
     const std::string name(line.substr(0, line.find_first_of(",:")));
     const std::string_view path = line.substr(line.find(':') + 1);
-    const bool its = name.empty() ? hierarchy.options.empty()
-                                  : hierarchy.options.find("," + name + ",") != std::string::npos;
-    if (!its || !path.starts_with(hierarchy.root)) continue;
+    const bool matches = name.empty()
+                             ? hierarchy.options.empty()
+                             : hierarchy.options.find("," + name + ",") != std::string::npos;
+    if (!matches || !path.starts_with(hierarchy.root)) continue;
     std::string folder = hierarchy.folder + "/" + std::string(path.substr(hierarchy.root.size()));
     if (access((folder + "/cgroup.procs").c_str(), F_OK) == 0) return folder;
   }
@@ -75,7 +76,7 @@ void mount_cgroups(const ContainerPlan& plan, int sys, const ErrorPipe& errors) 
   const auto show = [&](const Hierarchy& hierarchy, int folder, const char* name) {
     const std::string cgroup = cgroup_of(plan, hierarchy, memberships);
     if (cgroup.empty()) return;
-    const int tree = copy_tree(AT_FDCWD, cgroup.c_str(), kNoPrograms | MOUNT_ATTR_RDONLY);
+    const int tree = copy_tree(AT_FDCWD, cgroup.c_str(), kNoSuidDevExec | MOUNT_ATTR_RDONLY);
     errors.check(attach_at(tree, folder, name), cgroup);
   };
   for (const Hierarchy& each : all) {
@@ -83,7 +84,7 @@ void mount_cgroups(const ContainerPlan& plan, int sys, const ErrorPipe& errors) 
       return show(each, sys, "fs/cgroup");
     }
   }
-  const Descriptor top(new_file_system("tmpfs", {"mode", "755"}, kNoPrograms));
+  const Descriptor top(new_file_system("tmpfs", {"mode", "755"}, kNoSuidDevExec));
   errors.check(top.get() >= 0 && attach_at(dup(top.get()), sys, "fs/cgroup"), "/sys/fs/cgroup");
   for (const Hierarchy& each : all) {
     const std::string name = each.folder.substr(each.folder.rfind('/') + 1);

@@ -28,8 +28,8 @@ void mount_device_file(const DeviceEdits::Mount& mount, const OwnRoot& root,
 bool make_device_node(const DeviceNode& node, const Ids& user, const std::string& path) {
   const dev_t number = makedev(node.number.major, node.number.minor);
   return mknod(path.c_str(), node.number.block ? S_IFBLK : S_IFCHR, number) == 0 &&
-         chown(path.c_str(), node.uid == DeviceNode::kOfTask ? user.uid : node.uid,
-               node.gid == DeviceNode::kOfTask ? user.gid : node.gid) == 0 &&
+         chown(path.c_str(), node.uid == DeviceNode::kTaskOwner ? user.uid : node.uid,
+               node.gid == DeviceNode::kTaskOwner ? user.gid : node.gid) == 0 &&
          chmod(path.c_str(), node.mode) == 0;
 }
 
@@ -46,9 +46,9 @@ void add_device_files(const ContainerPlan& plan, const Ids& owner, int root, con
   const int tree = new_file_system("tmpfs", {"size", "1m", "mode", "700"}, MOUNT_ATTR_NOSUID);
   errors.check(mkdir(bundle.c_str(), 0700) == 0 && attach_at(tree, AT_FDCWD, bundle.c_str()),
                bundle);
-  int made = 0;
+  int node_count = 0;
   for (const DeviceNode& node : devices->edits.nodes) {
-    const std::string path = bundle + "/" + std::to_string(made++);
+    const std::string path = bundle + "/" + std::to_string(node_count++);
     errors.check(make_device_node(node, user_of(plan, owner), path), "gpus: " + node.target);
     mount_device_file({path, node.target}, own, errors);
   }

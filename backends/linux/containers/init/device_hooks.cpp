@@ -63,7 +63,7 @@ std::string quoted_path(const std::string& path) {
 
 // Returns ": " and the end of the hook's output as one line, for an error message. Returns an empty
 // string if the hook printed nothing.
-std::string last_words_of_hook(const std::string& bundle) {
+std::string hook_output_tail(const std::string& bundle) {
   constexpr std::size_t kBytesMax = 300;
   std::string text = text_of(bundle + kHookOutput);
   text.erase(text.find_last_not_of('\n') + 1);
@@ -85,7 +85,7 @@ void run_hook(const DeviceEdits::Hook& hook, const std::string& bundle, const Er
   // failed launch.
   if (poll(&end, 1, static_cast<int>(hook.timeout_seconds) * 1'000) != 1) {
     errors.fail(name + " took longer than its timeout of " + std::to_string(hook.timeout_seconds) +
-                " s" + last_words_of_hook(bundle));
+                " s" + hook_output_tail(bundle));
   }
   int status = 0;
   errors.check(waitpid(child, &status, 0) == child, name);
@@ -93,7 +93,7 @@ void run_hook(const DeviceEdits::Hook& hook, const std::string& bundle, const Er
   errors.fail(name +
               (WIFEXITED(status) ? " exited with status " + std::to_string(WEXITSTATUS(status))
                                  : " was killed by signal " + std::to_string(WTERMSIG(status))) +
-              last_words_of_hook(bundle));
+              hook_output_tail(bundle));
 }
 
 }  // namespace

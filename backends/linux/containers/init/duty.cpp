@@ -45,7 +45,7 @@ void set_signals(sigset_t& signals) {
 
 }  // namespace
 
-bool begin_duty(const char* life, bool times, sigset_t& signals) {
+bool set_up_init(const char* life, bool times, sigset_t& signals) {
   umask(kUmask);
   unwrap_variables(environ);
   set_signals(signals);
@@ -63,7 +63,7 @@ bool begin_duty(const char* life, bool times, sigset_t& signals) {
   return has_parent(life) && has_agent();
 }
 
-bool begin_command(int last, sigset_t& signals) {
+bool set_up_command(int last, sigset_t& signals) {
   const pid_t agent = getppid();
   unwrap_variables(environ);
   close_range(static_cast<unsigned>(last) + 1, UINT_MAX, 0);
@@ -90,7 +90,7 @@ void report(const std::string& text) {
 }
 
 bool write_file(const std::string& path, const std::string& text) {
-  const std::string fresh = path + protocol::kDraft;
+  const std::string fresh = path + protocol::kDraftSuffix;
   const int file = open(fresh.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
   if (file < 0) return false;
   const auto size = static_cast<ssize_t>(text.size());

@@ -11,7 +11,7 @@ namespace meseta::init {
 // init waits for, blocks them, and closes the other descriptors inherited from the agent. `times`
 // is true if the agent passed descriptors for the time indexes of the output. Returns false if the
 // container must end with its agent and the agent has already exited.
-[[nodiscard]] bool begin_duty(const char* life, bool times, sigset_t& signals);
+[[nodiscard]] bool set_up_init(const char* life, bool times, sigset_t& signals);
 
 // Writes `text` to the agent through the report pipe. It has no effect after that pipe has been
 // closed.
@@ -25,10 +25,10 @@ void report(const std::string& text);
 // Converts a `status` from waitpid(2) to a text such as `exited 0` or `signaled 9`.
 [[nodiscard]] std::string end_text(int status);
 
-// Sets up this process like begin_duty(), but for running a command in an existing container. The
+// Sets up this process like set_up_init(), but for running a command in an existing container. The
 // process gets SIGQUIT when the agent exits, and descriptors above `last` are closed. Returns false
 // if the agent has already exited.
-[[nodiscard]] bool begin_command(int last, sigset_t& signals);
+[[nodiscard]] bool set_up_command(int last, sigset_t& signals);
 
 // Ends this process with the signal `number`, without a core dump. The parent then sees the same
 // signal that ended the container's program.

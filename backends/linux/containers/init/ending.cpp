@@ -32,7 +32,7 @@ std::vector<pid_t> children() {
   while (const dirent* const entry = readdir(processes)) {
     const int pid = std::atoi(entry->d_name);
     if (pid <= 0) continue;
-    const std::string line = text_of_process(pid, "stat");
+    const std::string line = read_proc_file(pid, "stat");
     // The state and the parent's id follow the process name, as in `) S 123`. The name may contain
     // any character, so search from the end.
     const std::size_t name_end = line.rfind(") ");
@@ -49,7 +49,7 @@ std::vector<pid_t> children() {
 // An inner init (see main.cpp) runs as root, sees the task's mounts, and is outside of the task's
 // cgroups. It therefore checks that /proc is genuine, so that the task cannot make it open a device
 // or a pipe.
-std::string text_of_process(pid_t process, const char* name) {
+std::string read_proc_file(pid_t process, const char* name) {
   const std::string path = std::to_string(process) + "/" + name;
   // The outer init can trust /proc. An inner init is recognized because it is process 1, or because
   // its parent is outside of its PID namespace and so has the id 0.
@@ -57,16 +57,16 @@ std::string text_of_process(pid_t process, const char* name) {
   const Descriptor all(open("/proc", O_PATH | O_DIRECTORY | O_CLOEXEC));
   struct statfs about {};
   if (fstatfs(all.get(), &about) != 0 || about.f_type != PROC_SUPER_MAGIC) return {};
-  return rest_of(open_within(all.get(), path, O_RDONLY, kInMountWithoutLinks).release());
+  return read_and_close(open_within(all.get(), path, O_RDONLY, kInMountWithoutLinks).release());
 }
 
-void ask_others(pid_t group, int signal) {
+void signal_other_children(pid_t group, int signal) {
   for (const pid_t pid : children()) {
     if (getpgid(pid) != group) kill(pid, signal);
   }
 }
 
-void end_all(const std::vector<ContainerPlan::Cgroup>& cgroups) {
+void kill_all(const std::vector<ContainerPlan::Cgroup>& cgroups) {
   for (const ContainerPlan::Cgroup& cgroup : cgroups) kill_cgroup(cgroup.folder);
   // When a child ends, this process adopts the child's children, so repeat until no child is left.
   // waitpid() is tried first, because usually there are no children, and scanning /proc is slow on

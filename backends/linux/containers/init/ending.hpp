@@ -12,14 +12,14 @@ namespace meseta::init {
 
 // Returns the content of /proc/PID/`name` for `process`. Returns an empty string if an image or a
 // volume has put another file at that path.
-std::string text_of_process(pid_t process, const char* name);
+std::string read_proc_file(pid_t process, const char* name);
 
 // Sends `signal` to each child of this process that is not in the process group `group`. The
 // children include the task's orphaned processes, which this process adopts.
-void ask_others(pid_t group, int signal);
+void signal_other_children(pid_t group, int signal);
 
 // Kills all processes in `cgroups` and all descendants of this process, and returns when none is
 // left. This process must be the subreaper of the task's processes.
-void end_all(const std::vector<ContainerPlan::Cgroup>& cgroups);
+void kill_all(const std::vector<ContainerPlan::Cgroup>& cgroups);
 
 }  // namespace meseta::init

@@ -57,7 +57,7 @@ void add_variables(const std::vector<std::string>& variables) {
 
 // Returns a pidfd of a process inside the container, for setns(2). Any child of the task's init is
 // such a process.
-int open_inside(const std::string& init, const char* pid) {
+int open_container_pidfd(const std::string& init, const char* pid) {
   const int child = std::atoi(text_of(init + "/task/" + pid + "/children").c_str());
   return static_cast<int>(syscall(SYS_pidfd_open, child, 0));
 }
@@ -84,21 +84,21 @@ struct RunningContainer {
   explicit RunningContainer(const char* init_pid)
       : pid(init_pid), init(std::string("/proc/") + pid) {
     // The init's arguments are described in init_protocol.hpp.
-    const std::vector<std::string> its = texts_of(init + "/cmdline");
-    auto found = its.size() > 4 ? read_plan(its[1]) : std::nullopt;
+    const std::vector<std::string> init_args = texts_of(init + "/cmdline");
+    auto found = init_args.size() > 4 ? read_plan(init_args[1]) : std::nullopt;
     if (!found) end_by_signal(SIGKILL);  // The task has ended.
     plan = *std::move(found);
     // Do not use the image's entrypoint, because the command names its own program.
-    plan.by_image = false;
-    read_image(its[1], plan);
+    plan.uses_image_program = false;
+    read_image(init_args[1], plan);
     add_variables(unwrapped_variables(texts_of(init + "/environ")));
     // This variable marks the task's command as secret. It does not apply to this command.
     unsetenv(kSensitiveCommandVariable);
     add_image_variables(plan);
     folder.resize(static_cast<std::size_t>(
         std::max<ssize_t>(readlink((init + "/cwd").c_str(), folder.data(), folder.size()), 0)));
-    owner = parse_ids(its[2]);
-    output = Output(its[4].c_str()).without_times();
+    owner = parse_ids(init_args[2]);
+    output = Output(init_args[4].c_str()).without_times();
   }
 
   // Starts a child of this process in the container.
@@ -108,7 +108,7 @@ struct RunningContainer {
     // setns() moves only the future children of this process into a PID namespace, so it must be
     // called before the fork.
     const auto namespaces = static_cast<int>(plan.namespaces);
-    const int inside = namespaces == 0 ? -1 : open_inside(init, pid);
+    const int inside = namespaces == 0 ? -1 : open_container_pidfd(init, pid);
     const int processes = namespaces & CLONE_NEWPID;
     const int others = namespaces & ~CLONE_NEWPID;
     errors.check(processes == 0 || setns(inside, processes) == 0, "processes");
@@ -141,7 +141,7 @@ struct RunningContainer {
 
 // Makes `user` the owner of stdin, stdout and stderr, unless they are character devices. A program
 // that opens /dev/stdout needs the permission to open the underlying file.
-void give_streams(const Ids& user) {
+void chown_streams(const Ids& user) {
   for (const int file : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
     struct stat about {};
     if (fstat(file, &about) != 0 || S_ISCHR(about.st_mode)) continue;
@@ -156,7 +156,7 @@ int nested_status(char** arguments, const sigset_t& signals) {
   const std::string owner = arguments[1];
   const std::string size = arguments[2];
   const Ids user = owner.empty() ? user_of(container.plan, container.owner) : parse_ids(owner);
-  give_streams(user);
+  chown_streams(user);
   fcntl(init_protocol::kWindowPipe, F_SETFD, FD_CLOEXEC);
   Terminal terminal;
   if (!size.empty()) {
@@ -171,7 +171,7 @@ int nested_status(char** arguments, const sigset_t& signals) {
   int status = 0;
   wait_for(program, signals, AgentWatch(init_protocol::kEndsWithAgent), container.output, relay,
            ContainerPlan(), status);
-  end_all({});
+  kill_all({});
   relay.finish();
   return status;
 }
@@ -180,17 +180,17 @@ int nested_status(char** arguments, const sigset_t& signals) {
 
 int exec_in_container(char** arguments, const std::string& file, char** program_arguments) {
   sigset_t signals;
-  if (!begin_command(kErrors, signals)) return 1;
+  if (!set_up_command(kErrors, signals)) return 1;
   set_timeout(arguments[1]);
   const RunningContainer container(arguments[0]);
-  Relay relay(check_writers(container.init, arguments[1]));
+  Relay relay(writers_for_check(container.init, arguments[1]));
   ErrorPipe(kErrors).check(relay.open(signals), "pipe");
   const pid_t program = container.start(user_of(container.plan, container.owner), Terminal(), relay,
                                         file, program_arguments);
   int status = 0;
   const bool killed = wait_for(program, signals, AgentWatch(init_protocol::kEndsWithAgent),
                                Output(), relay, ContainerPlan(), status);
-  end_all({});
+  kill_all({});
   relay.finish();
   if (killed || !WIFEXITED(status)) end_by_signal(SIGKILL);
   return WEXITSTATUS(status);
@@ -198,7 +198,7 @@ int exec_in_container(char** arguments, const std::string& file, char** program_
 
 int run_nested(char** arguments) {
   sigset_t signals;
-  if (!begin_command(init_protocol::kWindowPipe, signals)) return 1;
+  if (!set_up_command(init_protocol::kWindowPipe, signals)) return 1;
   const int status = nested_status(arguments, signals);
   if (WIFSIGNALED(status)) end_by_signal(WTERMSIG(status));
   return WEXITSTATUS(status);

@@ -40,12 +40,12 @@ void Fetcher::exec(const ContainerPlan& plan, const Ids& user) const {
       prctl(PR_CAPBSET_DROP, CAP_MKNOD) != 0) {
     ErrorPipe(report_.get()).fail(std::string("cannot drop CAP_MKNOD: ") + strerror(errno));
   }
-  std::vector<std::string> words = plan.fetch;
+  std::vector<std::string> words = plan.fetch_command;
   const auto add = [&](const char* flag, auto number) {
     words.insert(words.end(), {flag, std::to_string(number)});
   };
   if (const int inherited = dup(report_.get()); inherited >= 0) add("--report", inherited);
-  if (!user.same) {
+  if (!user.is_current) {
     add("--uid", user.uid);
     add("--gid", user.gid);
     for (const gid_t group : user.groups) add("--group", group);

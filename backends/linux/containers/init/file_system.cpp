@@ -48,8 +48,8 @@ int open_on_host(const ContainerPlan& plan, const std::string& path, const Ids& 
 // Returns the owner and mode for a new folder in the sandbox that will be mounted at
 // `mount.target`. They are copied from the folder that the mount covers. With an image, a task that
 // does not run as root becomes the owner, because the image may not know the task's user.
-struct stat model_for(const ContainerPlan& plan, const Mount& mount, int root,
-                      const struct stat& sandbox) {
+struct stat owner_and_mode_for(const ContainerPlan& plan, const Mount& mount, int root,
+                               const struct stat& sandbox) {
   const Descriptor replaced = open_within(root, mount.target, O_PATH, RESOLVE_IN_ROOT);
   struct stat like = sandbox;
   const bool found = fstat(replaced.get(), &like) == 0;
@@ -62,7 +62,7 @@ struct stat model_for(const ContainerPlan& plan, const Mount& mount, int root,
   return like;
 }
 
-int make_as(const Ids& owner, int folder, const std::string& path) {
+int make_folder_as(const Ids& owner, int folder, const std::string& path) {
   const FileUser user(owner.uid, owner.gid);
   return make_beneath(folder, path, true, 0777);
 }
@@ -74,11 +74,11 @@ int open_in_sandbox(const ContainerPlan& plan, const Mount& mount, int root) {
   if (found >= 0 || errno != ENOENT) return found;
   struct stat sandbox {};
   if (stat(".", &sandbox) != 0) return -1;
-  const struct stat like = model_for(plan, mount, root, sandbox);
+  const struct stat like = owner_and_mode_for(plan, mount, root, sandbox);
   const std::string path = "./" + mount.source;
   const std::size_t slash = path.rfind('/');
-  const int above = make_as({.uid = sandbox.st_uid, .gid = sandbox.st_gid, .groups = {}}, AT_FDCWD,
-                            path.substr(0, slash));
+  const int above = make_folder_as({.uid = sandbox.st_uid, .gid = sandbox.st_gid, .groups = {}},
+                                   AT_FDCWD, path.substr(0, slash));
   const std::string name = path.substr(slash + 1);
   if (above < 0) return -1;
   // Another task that shares the sandbox may have created the folder first.
@@ -87,11 +87,12 @@ int open_in_sandbox(const ContainerPlan& plan, const Mount& mount, int root) {
                ? open_within(Descriptor(above).get(), name, O_PATH, kBelowWithoutLinks).release()
                : -1;
   }
-  const int made = open_within(above, name, O_RDONLY | O_DIRECTORY, kBelowWithoutLinks).release();
+  const int created =
+      open_within(above, name, O_RDONLY | O_DIRECTORY, kBelowWithoutLinks).release();
   close(above);
-  const bool alike = made >= 0 && fchown(made, like.st_uid, like.st_gid) == 0 &&
-                     fchmod(made, like.st_mode & 07777U) == 0;
-  return alike ? made : -1;
+  const bool alike = created >= 0 && fchown(created, like.st_uid, like.st_gid) == 0 &&
+                     fchmod(created, like.st_mode & 07777U) == 0;
+  return alike ? created : -1;
 }
 
 // Opens `path` in the executor's sandbox `parent`, and creates missing folders. Tasks of different
@@ -103,11 +104,11 @@ int open_in_parent(const std::string& parent, const std::string& path, const Ids
   if (folder < 0 || fstat(folder, &like) != 0) return -1;
   const std::size_t slash = path.find('/');
   const mode_t mask = umask(0);
-  int found = make_as({.uid = like.st_uid, .gid = like.st_gid, .groups = {}}, folder,
-                      path.substr(0, slash));
+  int found = make_folder_as({.uid = like.st_uid, .gid = like.st_gid, .groups = {}}, folder,
+                             path.substr(0, slash));
   if (found >= 0 && slash != std::string::npos) {
     const int first = found;
-    found = make_as(owner, first, path.substr(slash + 1));
+    found = make_folder_as(owner, first, path.substr(slash + 1));
     close(first);
   }
   umask(mask);
@@ -142,34 +143,34 @@ bool has_devices(const Mount& mount, int source) {
 }
 
 // Returns a detached bind mount of the mount's source, or -1 on failure.
-int copy_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
+int bind_mount_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
   const Descriptor source(open_source(plan, mount, owner, root));
   if (source.get() < 0) return -1;
-  const unsigned attributes = has_devices(mount, source.get()) ? MOUNT_ATTR_NOSUID : kHarmless;
+  const unsigned attributes = has_devices(mount, source.get()) ? MOUNT_ATTR_NOSUID : kNoSuidNoDev;
   return copy_tree(source.get(), "", attributes | (mount.read_only ? MOUNT_ATTR_RDONLY : 0),
-                   mount.follows);
+                   mount.propagates);
 }
 
-int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
+int detached_mount_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
   switch (mount.kind) {
     case Mount::Kind::Host:
     case Mount::Kind::Sandbox:
     case Mount::Kind::Parent:
     case Mount::Kind::Agent:
     case Mount::Kind::Provided:
-      return copy_of(plan, mount, owner, root);
+      return bind_mount_of(plan, mount, owner, root);
     case Mount::Kind::Proc:
-      return new_file_system("proc", {}, kNoPrograms);
+      return new_file_system("proc", {}, kNoSuidDevExec);
     case Mount::Kind::Sys:
-      return new_file_system("sysfs", {}, kNoPrograms | MOUNT_ATTR_RDONLY);
+      return new_file_system("sysfs", {}, kNoSuidDevExec | MOUNT_ATTR_RDONLY);
     case Mount::Kind::Devices:
-      return new_file_system("tmpfs", {"size", "64m", "mode", "755"}, kNoPrograms);
+      return new_file_system("tmpfs", {"size", "64m", "mode", "755"}, kNoSuidDevExec);
     case Mount::Kind::Memory:
-      if (mount.read_only) return new_file_system("tmpfs", {}, kHarmless | MOUNT_ATTR_RDONLY);
+      if (mount.read_only) return new_file_system("tmpfs", {}, kNoSuidNoDev | MOUNT_ATTR_RDONLY);
       return mount.size == 0
-                 ? new_file_system("tmpfs", {"mode", "1777"}, kHarmless)
+                 ? new_file_system("tmpfs", {"mode", "1777"}, kNoSuidNoDev)
                  : new_file_system("tmpfs", {"size", std::to_string(mount.size), "mode", "1777"},
-                                   kHarmless);
+                                   kNoSuidNoDev);
   }
   return -1;
 }
@@ -205,8 +206,8 @@ int open_target(const ContainerPlan& plan, const Mount& mount, const Ids& owner,
 // inside the volume. The volume has the mode of the folder that it covers, so the task's user may
 // be unable to do this, and root then does it. That is safe, because `tree` is a folder of the
 // sandbox and no symbolic link below it is followed.
-void make_way_to_sandbox(const ContainerPlan& plan, const Mount& volume, int tree,
-                         const Ids& owner) {
+void make_sandbox_mount_point(const ContainerPlan& plan, const Mount& volume, int tree,
+                              const Ids& owner) {
   if (volume.kind != Mount::Kind::Sandbox) return;
   for (const Mount& sandbox : plan.mounts) {
     if (!is_whole_sandbox(sandbox) || !sandbox.target.starts_with(volume.target + "/")) continue;
@@ -224,8 +225,8 @@ void make_way_to_sandbox(const ContainerPlan& plan, const Mount& volume, int tre
 }
 
 // Finishes setting up /dev, /proc or /sys after it has been mounted in the root of an image.
-void arrange(const ContainerPlan& plan, Mount::Kind kind, int tree, OwnRoot& root,
-             const ErrorPipe& errors) {
+void finish_system_mount(const ContainerPlan& plan, Mount::Kind kind, int tree, OwnRoot& root,
+                         const ErrorPipe& errors) {
   if (kind == Mount::Kind::Devices) {
     fill_devices(tree, errors);
     root.add_own(tree);
@@ -255,9 +256,9 @@ void mount_all(const ContainerPlan& plan, const Ids& owner, int root, const Erro
   std::vector<std::pair<const Mount*, Descriptor>> trees;
   for (const Mount& mount : plan.mounts) {
     if (is_copied(plan, mount)) continue;
-    const int tree = tree_of(plan, mount, owner, root);
+    const int tree = detached_mount_of(plan, mount, owner, root);
     errors.check(tree >= 0, mount.source.empty() ? mount.target : mount.source);
-    if (!image) make_way_to_sandbox(plan, mount, tree, owner);
+    if (!image) make_sandbox_mount_point(plan, mount, tree, owner);
     trees.emplace_back(&mount, tree);
   }
   for (const auto& [mount, tree] : trees) {
@@ -272,7 +273,7 @@ void mount_all(const ContainerPlan& plan, const Ids& owner, int root, const Erro
     }
     errors.check(attach(tree.get(), target.get()) == 0, mount->target);
     if (!image) follow_sandbox(*mount, errors);
-    if (image) arrange(plan, mount->kind, tree.get(), own, errors);
+    if (image) finish_system_mount(plan, mount->kind, tree.get(), own, errors);
     if (image && mount->kind == Mount::Kind::Sys) add_device_files(plan, owner, root, own, errors);
   }
 }
@@ -287,8 +288,8 @@ int mount_layers(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& e
   const int before = open(".", O_PATH | O_CLOEXEC);
   // The scratch folder is closed to the host's users, because it holds the task's files and the
   // image's setuid programs.
-  const bool made = mkdir(plan.scratch.c_str(), 0700) == 0 && chdir(plan.scratch.c_str()) == 0;
-  errors.check(before >= 0 && made, plan.scratch);
+  const bool created = mkdir(plan.scratch.c_str(), 0700) == 0 && chdir(plan.scratch.c_str()) == 0;
+  errors.check(before >= 0 && created, plan.scratch);
   for (const char* const folder : {kUpper, kSpare, kRoot}) {
     errors.check(mkdir(folder, 0755) == 0, folder);
   }
@@ -317,7 +318,8 @@ void enter_file_system(const ContainerPlan& plan, const Ids& owner, const ErrorP
   errors.check(mount("", "/", nullptr, MS_REC | MS_SLAVE, nullptr) == 0, "mounts");
   // Drop root's supplementary groups, because they could give access to folders that `owner` cannot
   // open.
-  errors.check(owner.same || setgroups(owner.groups.size(), owner.groups.data()) == 0, "groups");
+  errors.check(owner.is_current || setgroups(owner.groups.size(), owner.groups.data()) == 0,
+               "groups");
   const int root =
       plan.layers.empty() ? open("/", O_PATH | O_CLOEXEC) : mount_layers(plan, owner, errors);
   errors.check(root >= 0, "/");
@@ -336,7 +338,8 @@ void enter_working_folder(const ContainerPlan& plan, const Ids& owner, const Err
     if (!plan.folder.empty()) errors.check(chdir(plan.folder.c_str()) == 0, plan.folder);
     return;
   }
-  errors.check(owner.same || setgroups(owner.groups.size(), owner.groups.data()) == 0, "groups");
+  errors.check(owner.is_current || setgroups(owner.groups.size(), owner.groups.data()) == 0,
+               "groups");
   const FileUser user(owner.uid, owner.gid);
   const Descriptor found(make_folders(folder));
   errors.check(found.get() >= 0 && fchdir(found.get()) == 0, folder);

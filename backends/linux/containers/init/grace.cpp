@@ -13,7 +13,7 @@ void Grace::begin(const siginfo_t& asked) {
   end_ = std::min(end_, Clock::now() + std::chrono::milliseconds(asked.si_value.sival_int));
 }
 
-timespec Grace::pause(int seconds_max) const {
+timespec Grace::time_left(int seconds_max) const {
   const auto left = std::clamp<nanoseconds>(end_ - Clock::now(), nanoseconds(0),
                                             nanoseconds(seconds(seconds_max)));
   return {.tv_sec = left / seconds(1), .tv_nsec = (left % seconds(1)).count()};

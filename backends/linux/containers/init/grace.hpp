@@ -13,7 +13,7 @@ class Grace {
   // init_protocol.hpp).
   void begin(const siginfo_t& asked);
   // Returns the time left in the grace period, but at most `seconds_max` seconds.
-  [[nodiscard]] timespec pause(int seconds_max) const;
+  [[nodiscard]] timespec time_left(int seconds_max) const;
   // Returns true on the first call after the grace period has ended, and false on all other calls.
   bool expired();
 

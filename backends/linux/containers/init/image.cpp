@@ -45,12 +45,12 @@ constexpr const char* kPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin
     plan.pull_variables.push_back(pull_protocol::kTaskLoginsVariable + ("=" + plan.secrets) + "/" +
                                   kSecretLogin);
   }
-  execve(plan.pull.front().c_str(), pointers(plan.pull).data(),
+  execve(plan.pull_command.front().c_str(), pointers(plan.pull_command).data(),
          pointers(plan.pull_variables).data());
-  ErrorPipe(STDOUT_FILENO).fail(plan.pull.front() + ": " + strerror(errno));
+  ErrorPipe(STDOUT_FILENO).fail(plan.pull_command.front() + ": " + strerror(errno));
 }
 
-void add(ContainerPlan image, ContainerPlan& plan) {
+void merge_image(ContainerPlan image, ContainerPlan& plan) {
   plan.layers = std::move(image.layers);
   // The task's working folder and stop signal take precedence over the image's.
   if (!plan.image.folder.empty()) image.image.folder = plan.image.folder;
@@ -92,7 +92,7 @@ void pull_image(const std::string& folder, ContainerPlan& plan, const Progress& 
   if (program == 0) run_pull(plan, pipe[1]);
   errors.check(program > 0, "fork");
   close(pipe[1]);
-  const std::string text = rest_of(pipe[0]);
+  const std::string text = read_and_close(pipe[0]);
   int status = 0;
   errors.check(waitpid(program, &status, 0) == program, "pull");
   if (WIFEXITED(status) && WEXITSTATUS(status) == pull_protocol::kDeniedStatus)
@@ -106,14 +106,14 @@ void pull_image(const std::string& folder, ContainerPlan& plan, const Progress& 
   }
   const std::string path = folder + init_protocol::kImageFile;
   errors.check(write_file(path, text), path);
-  add(*std::move(image), plan);
+  merge_image(*std::move(image), plan);
 }
 
 void read_image(const std::string& folder, ContainerPlan& plan) {
-  if (plan.pull.empty()) return;
+  if (plan.pull_command.empty()) return;
   const int file = open((folder + init_protocol::kImageFile).c_str(), O_RDONLY | O_CLOEXEC);
-  auto image = file < 0 ? std::nullopt : parse_container_plan(rest_of(file));
-  if (image) add(*std::move(image), plan);
+  auto image = file < 0 ? std::nullopt : parse_container_plan(read_and_close(file));
+  if (image) merge_image(*std::move(image), plan);
 }
 
 Ids user_of(const ContainerPlan& plan, const Ids& owner) {
@@ -126,7 +126,7 @@ void add_image_variables(const ContainerPlan& plan) {
     if (end == std::string::npos) continue;
     setenv(variable.substr(0, end).c_str(), variable.c_str() + end + 1, 0);
   }
-  if (!plan.pull.empty()) setenv("PATH", kPath, 0);
+  if (!plan.pull_command.empty()) setenv("PATH", kPath, 0);
 }
 
 void enter_image(const ContainerPlan& plan, const Ids& owner, const Ids& user,

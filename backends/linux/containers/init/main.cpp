@@ -101,7 +101,7 @@ std::string make_cgroups(const ContainerPlan& plan) {
   add_image_variables(plan);
   enter_image(plan, task.requested_user, task.user, errors);
   task.terminal->enter(task.user.uid, errors);
-  if (plan.by_image) {
+  if (plan.uses_image_program) {
     std::vector<std::string> words = image_program(plan, task.program, errors);
     enter_folder_of(plan, words, errors);
     exec_program(plan, task.user, words.front(), pointers(words).data(), errors);
@@ -140,7 +140,7 @@ void await_turn(const Task& task, const ErrorPipe& errors) {
 // Runs meseta-fetch as the task's user. The fetcher is in the container's cgroups, but it sees the
 // host's files, and the container's rlimits do not apply to it.
 void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors) {
-  if (task.plan.fetch.empty()) return;
+  if (task.plan.fetch_command.empty()) return;
   const Fetcher fetcher;
   const pid_t child = cgroups.fork(errors);
   if (child == 0) fetcher.exec(task.plan, task.user);
@@ -210,7 +210,7 @@ void set_oom_score(const ContainerPlan& plan) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   const ErrorPipe errors(error_pipe);
   const Membership cgroups(task.plan, errors);
-  if (!task.plan.pull.empty()) {
+  if (!task.plan.pull_command.empty()) {
     task.progress.enter(Progress::Step::Pull);
     pull(task, errors);
   }
@@ -256,7 +256,7 @@ std::optional<std::string> await_launch(int errors) {
   while (poll(both.data(), both.size(), -1) < 0) continue;
   close(asked);
   if (both[1].revents != 0) return std::nullopt;
-  return rest_of(errors);
+  return read_and_close(errors);
 }
 
 // Returns the namespaces that are created together with the container's first process.
@@ -275,7 +275,8 @@ std::string run_container(Task task) {
   OutputWriters writers = task.output.writers();
   // The fetch and pull programs write to `stderr` directly, so record a timestamp for their output
   // in advance.
-  if (!task.plan.fetch.empty() || !task.plan.pull.empty()) writers.errors.note_time();
+  if (!task.plan.fetch_command.empty() || !task.plan.pull_command.empty())
+    writers.errors.note_time();
   Relay relay(writers);
   task.relay = &relay;
   std::array<int, 2> errors{};
@@ -292,7 +293,7 @@ std::string run_container(Task task) {
   const std::optional<std::string> error = await_launch(errors[0]);
   if (first < 0 || !error || !error->empty()) {
     if (first > 0) kill(first, SIGKILL);
-    end_all(task.plan.cgroups);
+    kill_all(task.plan.cgroups);
     relay.finish();
     const std::string why = no_fork + error.value_or("killed before the program ran");
     report(task.progress.text(why));
@@ -315,11 +316,11 @@ std::string run_container(Task task) {
   }
   const bool killed =
       wait_for(first, task.signals, AgentWatch(task.life), task.output, relay, task.plan, status);
-  end_all(task.plan.cgroups);
+  kill_all(task.plan.cgroups);
   relay.finish();
   task.output.shorten();
   // An inner init, if there is one, writes the program's status to this pipe.
-  std::string end = rest_of(end_pipe[0]);
+  std::string end = read_and_close(end_pipe[0]);
   if (end.empty()) end = end_text(status);
   return killed ? status_text(protocol::kKilled, end) : end;
 }
@@ -331,7 +332,7 @@ int main(char** arguments) {
             .life = arguments[3],
             .output = Output(arguments[4]),
             .program = arguments + 5};
-  if (!begin_duty(task.life, task.output.has_times(), task.signals)) return 1;
+  if (!set_up_init(task.life, task.output.has_times(), task.signals)) return 1;
 
   const std::string folder = arguments[1];
   const auto end = [&](const std::string& status) {
@@ -371,7 +372,7 @@ int main(char** arguments) {
 int main(int argc, char** argv) {
   namespace protocol = meseta::init_protocol;
   const std::string_view first = argc > 4 ? argv[1] : "";
-  if (first == protocol::kExec || first == protocol::kExecOlder) {
+  if (first == protocol::kExec || first == protocol::kExecLegacy) {
     return meseta::init::exec_in_container(argv + 2, argv[4], argv + 4);
   }
   if (first == protocol::kExecFile && argc > 5) {

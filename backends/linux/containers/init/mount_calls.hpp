@@ -10,8 +10,8 @@
 
 namespace meseta::init {
 
-inline constexpr unsigned kHarmless = MOUNT_ATTR_NOSUID | MOUNT_ATTR_NODEV;
-inline constexpr unsigned kNoPrograms = kHarmless | MOUNT_ATTR_NOEXEC;
+inline constexpr unsigned kNoSuidNoDev = MOUNT_ATTR_NOSUID | MOUNT_ATTR_NODEV;
+inline constexpr unsigned kNoSuidDevExec = kNoSuidNoDev | MOUNT_ATTR_NOEXEC;
 
 [[nodiscard]] bool is_folder(int file);
 

@@ -27,11 +27,11 @@ constexpr int kLinksMax = 40;
 // symbolic link, the link itself is opened when `flags` has O_NOFOLLOW, and the call fails
 // otherwise.
 int make_entry(int folder, const std::string& name, bool is_folder, mode_t mode, unsigned flags) {
-  const int made = is_folder ? mkdirat(folder, name.c_str(), mode)
-                             : mknodat(folder, name.c_str(), S_IFREG | 0644, 0);
+  const int status = is_folder ? mkdirat(folder, name.c_str(), mode)
+                               : mknodat(folder, name.c_str(), S_IFREG | 0644, 0);
   const int reason = errno;
   const int entry = open_within(folder, name, O_PATH | flags, kBelowWithoutLinks).release();
-  if (entry < 0 && errno == ENOENT && made != 0) errno = reason;
+  if (entry < 0 && errno == ENOENT && status != 0) errno = reason;
   return entry;
 }
 
@@ -72,7 +72,7 @@ OwnRoot::OwnRoot(int folder, const Ids& owner) : folder_(folder), uid_(owner.uid
 
 void OwnRoot::add_own(int tree) { own_.push_back(file_system_of(tree)); }
 
-int OwnRoot::step(int folder, const std::string& name, bool is_folder) const {
+int OwnRoot::make_component(int folder, const std::string& name, bool is_folder) const {
   std::optional<FileUser> user;
   if (std::find(own_.begin(), own_.end(), file_system_of(folder)) == own_.end())
     user.emplace(uid_, gid_);
@@ -89,7 +89,7 @@ int OwnRoot::make(std::string path, bool is_folder) const {
     if (name == ".." && !way.empty()) way.pop_back();
     if (name.empty() || name == "." || name == "..") continue;
     Descriptor next(
-        step(way.empty() ? folder_ : way.back().get(), name, is_folder || !path.empty()));
+        make_component(way.empty() ? folder_ : way.back().get(), name, is_folder || !path.empty()));
     if (next.get() < 0) return -1;
     std::array<char, PATH_MAX> link{};
     if (readlinkat(next.get(), "", link.data(), link.size() - 1) < 0) {

@@ -32,7 +32,7 @@ class OwnRoot {
   [[nodiscard]] int make(std::string path, bool is_folder) const;
 
  private:
-  [[nodiscard]] int step(int folder, const std::string& name, bool is_folder) const;
+  [[nodiscard]] int make_component(int folder, const std::string& name, bool is_folder) const;
 
   int folder_;
   uid_t uid_;

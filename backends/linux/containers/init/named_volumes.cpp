@@ -94,7 +94,7 @@ void prepare_named_volumes(const ContainerPlan& plan, const Ids& owner, int root
     const auto is_mounted = [&](const PlannedVolume& one) { return one.source() == mount.source; };
     const bool only_reads = mount.read_only && std::ranges::any_of(plan.volumes, is_mounted);
     if (among(plan.local_volumes) && !only_reads) fill_volume(plan, mount, owner, root, errors);
-    if (mount.read_only || !among(plan.given_volumes)) continue;
+    if (mount.read_only || !among(plan.chowned_volumes)) continue;
     const Ids user = user_of(plan, owner);
     errors.check(user.uid == 0 || chown(mount.source.c_str(), user.uid, user.gid) == 0,
                  "volume " + mount.target + ": --docker-volume-chown");

@@ -13,9 +13,9 @@ namespace meseta::init {
 namespace {
 
 // An output rate, in bytes per second, that hardly any task exceeds.
-constexpr std::int64_t kFast = 100'000'000;
+constexpr std::int64_t kPeakBytesPerSecond = 100'000'000;
 // The seconds between two size checks if there is no limit.
-constexpr int kSeldom = 3600;
+constexpr int kUnlimitedPollSeconds = 3600;
 
 }  // namespace
 
@@ -38,9 +38,11 @@ OutputWriters Output::writers() const {
           {STDERR_FILENO, {.times = init_protocol::kErrorTimes}}};
 }
 
-int Output::pause() const {
+int Output::poll_seconds() const {
   const std::int64_t least = std::min(bytes_max_[0], bytes_max_[1]);
-  return least == 0 ? kSeldom : static_cast<int>(std::clamp<std::int64_t>(least / kFast, 1, 10));
+  return least == 0
+             ? kUnlimitedPollSeconds
+             : static_cast<int>(std::clamp<std::int64_t>(least / kPeakBytesPerSecond, 1, 10));
 }
 
 void Output::shorten() const {

@@ -24,7 +24,7 @@ class Output {
 
   // Returns the number of seconds to wait between two calls of shorten(). The interval is short
   // enough that a file rarely grows far beyond its limit.
-  [[nodiscard]] int pause() const;
+  [[nodiscard]] int poll_seconds() const;
   // Shortens the task's output files, which are descriptors 1 and 2, if they exceed their limits.
   void shorten() const;
 

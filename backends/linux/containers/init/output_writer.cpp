@@ -17,7 +17,7 @@ std::size_t OutputWriter::write(std::string_view text) {
   return write_all(file_, text);
 }
 
-OutputWriters check_writers(const std::string& init, std::string_view timeout) {
+OutputWriters writers_for_check(const std::string& init, std::string_view timeout) {
   constexpr std::int64_t kCheckBytesMax = 65'536;
   OutputWriter::Options options;
   if (timeout.ends_with(init_protocol::kOwnOutput)) {

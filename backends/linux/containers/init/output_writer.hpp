@@ -47,6 +47,6 @@ struct OutputWriters {
 // Returns the writers for the output of a check's command (exec_in_container.hpp). Unless
 // `timeout`, the argument TIMEOUT, ends with `,own`, it first redirects descriptors 1 and 2 to the
 // task's `stderr`. `init` is the folder of the container's init in /proc.
-[[nodiscard]] OutputWriters check_writers(const std::string& init, std::string_view timeout);
+[[nodiscard]] OutputWriters writers_for_check(const std::string& init, std::string_view timeout);
 
 }  // namespace meseta::init

@@ -75,7 +75,7 @@ std::string prepare_subpath(const PlannedVolume& volume, const Ids& user, int so
   struct stat about {};
   if (folder.get() < 0 || fstat(folder.get(), &about) != 0) return subpath_error(volume);
   const bool is_closed = (about.st_mode & S_IXOTH) == 0;
-  return is_closed || open_volume_to(user, volume, folder.get()) ? "" : subpath_error(volume);
+  return is_closed || grant_volume_access(user, volume, folder.get()) ? "" : subpath_error(volume);
 }
 
 }  // namespace
@@ -120,21 +120,21 @@ std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volum
   const Descriptor whole =
       open_within(AT_FDCWD, volume.folder, O_PATH | O_DIRECTORY, RESOLVE_NO_SYMLINKS);
   if (whole.get() < 0) return failed(volume.folder);
-  if (!is_data_folder(plan, volume) && !open_volume_to(user, volume, whole.get()))
+  if (!is_data_folder(plan, volume) && !grant_volume_access(user, volume, whole.get()))
     return failed(closed);
   Descriptor source(open_volume(volume));
   if (source.get() < 0 && errno == ENOENT && !volume.read_only) {
     const FileUser rights(user.uid, user.gid);
-    source = Descriptor(make_beneath(whole.get(), volume.inner, true, 0755));
+    source = Descriptor(make_beneath(whole.get(), volume.inner_path, true, 0755));
   }
-  if (source.get() < 0) return failed(volume.inner);
+  if (source.get() < 0) return failed(volume.inner_path);
   if (!volume.subpath.empty()) return prepare_subpath(volume, user, source.get());
   const bool of_folder = is_folder(source.get());
   // Give the user access to the inner folder only if everyone may already enter it. A folder that
   // another user has made private keeps its permissions.
   struct stat part {};
-  if (!volume.inner.empty() && of_folder && fstat(source.get(), &part) == 0 &&
-      (part.st_mode & S_IXOTH) != 0 && !open_volume_to(user, volume, source.get())) {
+  if (!volume.inner_path.empty() && of_folder && fstat(source.get(), &part) == 0 &&
+      (part.st_mode & S_IXOTH) != 0 && !grant_volume_access(user, volume, source.get())) {
     return failed(closed);
   }
   if (!volume.in_sandbox() || make_volume_entry(plan, volume, of_folder, sandbox)) return {};

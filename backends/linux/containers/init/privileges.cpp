@@ -24,7 +24,7 @@ namespace {
 
 constexpr int kCapabilitiesMax = 64;
 
-bool has(std::uint64_t set, int capability) { return (set >> capability & 1U) != 0; }
+bool in_capability_set(std::uint64_t set, int capability) { return (set >> capability & 1U) != 0; }
 
 std::string name_of_limit(int resource) {
   const auto* const found = std::ranges::find(kNamedLimits, resource, &NamedLimit::resource);
@@ -41,9 +41,9 @@ void set_limits(const ContainerPlan& plan, const ErrorPipe& errors) {
 
 // Permanently drops every capability that is not in `allowed` from the bounding set. Not even a
 // program with file capabilities can regain them.
-void bound(std::uint64_t allowed, const ErrorPipe& errors) {
+void limit_bounding_set(std::uint64_t allowed, const ErrorPipe& errors) {
   for (int capability = 0; capability < kCapabilitiesMax; ++capability) {
-    if (has(allowed, capability)) continue;
+    if (in_capability_set(allowed, capability)) continue;
     // EINVAL means that the kernel does not know this capability.
     const bool dropped = prctl(PR_CAPBSET_DROP, capability) == 0 || errno == EINVAL;
     errors.check(dropped, "bounding set");
@@ -52,7 +52,7 @@ void bound(std::uint64_t allowed, const ErrorPipe& errors) {
 
 // Gives this process exactly the capabilities in `set`. They are also added to the ambient set, so
 // that they survive execve(2).
-void keep_only(std::uint64_t set, const ErrorPipe& errors) {
+void set_own_capabilities(std::uint64_t set, const ErrorPipe& errors) {
   __user_cap_header_struct header{.version = _LINUX_CAPABILITY_VERSION_3, .pid = 0};
   __user_cap_data_struct data[2]{};
   for (int half = 0; half < 2; ++half) {
@@ -61,21 +61,21 @@ void keep_only(std::uint64_t set, const ErrorPipe& errors) {
   }
   errors.check(syscall(SYS_capset, &header, data) == 0, "capabilities");
   for (int capability = 0; capability < kCapabilitiesMax; ++capability) {
-    if (!has(set, capability)) continue;
+    if (!in_capability_set(set, capability)) continue;
     errors.check(prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, capability, 0, 0) == 0,
                  "ambient capabilities");
   }
 }
 
 void set_ids(const Ids& owner, std::vector<gid_t> groups, const ErrorPipe& errors) {
-  if (owner.same && groups.empty()) return;
+  if (owner.is_current && groups.empty()) return;
   groups.insert(groups.end(), owner.groups.begin(), owner.groups.end());
   errors.check(setgroups(groups.size(), groups.data()) == 0, "groups");
   errors.check(setresgid(owner.gid, owner.gid, owner.gid) == 0, "group");
   errors.check(setresuid(owner.uid, owner.uid, owner.uid) == 0, "user");
 }
 
-void filter(const std::string& program, const ErrorPipe& errors) {
+void install_seccomp_filter(const std::string& program, const ErrorPipe& errors) {
   std::vector<sock_filter> code(program.size() / sizeof(sock_filter));
   std::copy_n(program.data(), code.size() * sizeof(sock_filter),
               reinterpret_cast<char*>(code.data()));
@@ -87,7 +87,7 @@ void filter(const std::string& program, const ErrorPipe& errors) {
 
 Ids parse_ids(std::string_view text) {
   if (text == init_protocol::kSameOwner)
-    return {.uid = geteuid(), .gid = getegid(), .groups = {}, .same = true};
+    return {.uid = geteuid(), .gid = getegid(), .groups = {}, .is_current = true};
   std::vector<unsigned> numbers;
   while (!text.empty()) {
     unsigned number = 0;
@@ -103,20 +103,20 @@ Ids parse_ids(std::string_view text) {
 
 void drop_privileges(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors) {
   set_limits(plan, errors);
-  if (plan.bounding) bound(*plan.bounding, errors);
+  if (plan.bounding) limit_bounding_set(*plan.bounding, errors);
   if (plan.capabilities) {
     // Without SECBIT_NOROOT, root would regain all capabilities of the bounding set at execve(2).
     constexpr unsigned long kNoRoot = SECBIT_KEEP_CAPS | SECBIT_NOROOT | SECBIT_NOROOT_LOCKED;
     errors.check(prctl(PR_SET_SECUREBITS, kNoRoot) == 0, "secure bits");
   }
   set_ids(owner, plan.device_groups, errors);
-  if (plan.capabilities) keep_only(*plan.capabilities, errors);
+  if (plan.capabilities) set_own_capabilities(*plan.capabilities, errors);
   // The task must end with its init. Set the signal again, because changing the user resets it.
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (plan.no_new_privileges || !plan.seccomp.empty()) {
     errors.check(prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0, "no_new_privs");
   }
-  if (!plan.seccomp.empty()) filter(plan.seccomp, errors);
+  if (!plan.seccomp.empty()) install_seccomp_filter(plan.seccomp, errors);
 }
 
 }  // namespace meseta::init

@@ -16,7 +16,7 @@ struct Ids {
   gid_t gid = 0;
   std::vector<gid_t> groups;
   // True if these are the ids of this process, so that no change of user is needed.
-  bool same = false;
+  bool is_current = false;
 };
 
 // Parses the argument OWNER of meseta-init, which init_protocol.hpp describes.

@@ -19,7 +19,7 @@
 
 namespace meseta::init {
 
-std::string rest_of(int file) {
+std::string read_and_close(int file) {
   std::string text;
   std::array<char, 512> part{};
   for (ssize_t size = 0; (size = read(file, part.data(), part.size())) > 0;) {
@@ -30,7 +30,7 @@ std::string rest_of(int file) {
 }
 
 std::string text_of(const std::string& path) {
-  return rest_of(open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  return read_and_close(open(path.c_str(), O_RDONLY | O_CLOEXEC));
 }
 
 std::vector<std::string_view> parts_of(std::string_view text, char separator) {
@@ -55,7 +55,7 @@ std::size_t write_all(int file, std::string_view text) {
 std::optional<ContainerPlan> read_plan(const std::string& folder) {
   const int plan =
       open((folder + init_protocol::kPlanFile).c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
-  if (plan >= 0) return parse_container_plan(rest_of(plan));
+  if (plan >= 0) return parse_container_plan(read_and_close(plan));
   // Only a missing file means a plain process. After any other error, the task must not run without
   // its container.
   return errno == ENOENT ? std::optional(ContainerPlan()) : std::nullopt;
@@ -111,7 +111,7 @@ void exec_program(const ContainerPlan& plan, const Ids& owner, const std::string
   unsetenv(kSensitiveCommandVariable);
   const std::string here = "./" + file;
   const bool is_here = file.find('/') == std::string::npos && is_program(here);
-  if (is_here && plan.by_image) execvp(file.c_str(), arguments);
+  if (is_here && plan.uses_image_program) execvp(file.c_str(), arguments);
   execvp(is_here ? here.c_str() : file.c_str(), arguments);
   const char* const hint = errno == ENOEXEC ? "; is it built for another architecture?" : "";
   errors.fail((is_sensitive ? "***" : file) + ": " + strerror(errno) + hint);

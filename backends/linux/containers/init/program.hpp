@@ -21,7 +21,7 @@
 namespace meseta::init {
 
 // Reads the file to its end, and closes it.
-[[nodiscard]] std::string rest_of(int file);
+[[nodiscard]] std::string read_and_close(int file);
 // Returns the content of the file at `path`, or an empty string if it cannot be read.
 [[nodiscard]] std::string text_of(const std::string& path);
 [[nodiscard]] std::vector<std::string_view> parts_of(std::string_view text, char separator);

@@ -64,7 +64,7 @@ void Relay::finish() {
     ioctl(stream.reader.get(), FIONREAD, &left);
     for (ssize_t size = 1; left > 0 && size > 0; left -= static_cast<int>(size))
       size = stream.copy();
-    stream.tell_loss();
+    stream.report_dropped();
   }
 }
 
@@ -102,19 +102,19 @@ ssize_t Relay::Stream::copy() {
   if (size <= 0) return size;
   const std::string_view text(part.data(), static_cast<std::size_t>(size));
   if (const std::size_t rest = text.size() - to.write(text); rest > 0) {
-    lost += rest;
-    reason = errno;
+    dropped += rest;
+    write_errno = errno;
   } else {
-    tell_loss();
+    report_dropped();
   }
   return size;
 }
 
-void Relay::Stream::tell_loss() {
-  if (lost == 0) return;
-  const std::string line = "meseta-init: " + std::to_string(lost) + " bytes of " + name +
-                           " were lost: " + strerror(reason) + "\n";
-  if (write_all(STDERR_FILENO, line) == line.size()) lost = 0;
+void Relay::Stream::report_dropped() {
+  if (dropped == 0) return;
+  const std::string line = "meseta-init: " + std::to_string(dropped) + " bytes of " + name +
+                           " were lost: " + strerror(write_errno) + "\n";
+  if (write_all(STDERR_FILENO, line) == line.size()) dropped = 0;
 }
 
 }  // namespace meseta::init

@@ -47,13 +47,13 @@ class Relay {
     Descriptor reader{};
     // The write end stays open, so that the reader never sees the end of the pipe.
     Descriptor writer{};
-    std::uint64_t lost = 0;  // The number of dropped bytes that have not been reported yet.
-    int reason = 0;          // The errno of the last failed write.
+    std::uint64_t dropped = 0;  // The number of dropped bytes that have not been reported yet.
+    int write_errno = 0;        // The errno of the last failed write.
 
     bool open_named();
     bool open_unnamed();
     ssize_t copy();  // Copies one chunk from the pipe to the file. Returns the result of read(2).
-    void tell_loss();
+    void report_dropped();
   };
 
   std::array<Stream, 2> streams_;

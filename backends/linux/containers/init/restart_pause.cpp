@@ -27,7 +27,7 @@ RestartPause::RestartPause(const std::string& folder, const ContainerPlan& plan)
   }
 }
 
-unsigned long RestartPause::kills_of_cgroup() const {
+unsigned long RestartPause::cgroup_oom_kills() const {
   constexpr std::string_view kKey = "\noom_kill ";
   std::array<char, 512> text{};
   if (pread(events_file_, text.data(), text.size() - 1, 0) < 0) return 0;
@@ -36,19 +36,20 @@ unsigned long RestartPause::kills_of_cgroup() const {
 }
 
 bool RestartPause::wait(const std::string& end) {
-  const unsigned long kills = kills_of_cgroup();
+  const unsigned long kills = cgroup_oom_kills();
   const bool for_memory = std::exchange(kills_seen_, kills) < kills;
   if (for_memory) ++memory_kills_;
   const std::string counts =
       std::to_string(++restarts_) + " " + std::to_string(memory_kills_) + "\n";
   static_cast<void>(pwrite(counts_file_, counts.data(), counts.size(), 0));
   constexpr std::chrono::seconds kPauseMax{32};
-  if (std::chrono::steady_clock::now() - started_ > kPauseMax) next_ = std::chrono::seconds(1);
-  const timespec pause{.tv_sec = next_.count(), .tv_nsec = 0};
+  if (std::chrono::steady_clock::now() - started_ > kPauseMax)
+    next_delay_ = std::chrono::seconds(1);
+  const timespec pause{.tv_sec = next_delay_.count(), .tv_nsec = 0};
   std::fprintf(stderr, "meseta: the program failed (%s); restarting in %d s\n",
                for_memory ? "killed for memory" : end.substr(0, end.find('\n')).c_str(),
-               static_cast<int>(next_.count()));
-  next_ = std::min(next_ * 2, kPauseMax);
+               static_cast<int>(next_delay_.count()));
+  next_delay_ = std::min(next_delay_ * 2, kPauseMax);
   sigset_t ends;
   sigemptyset(&ends);
   for (const int signal : {SIGTERM, SIGQUIT}) sigaddset(&ends, signal);

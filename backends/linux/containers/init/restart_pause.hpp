@@ -23,7 +23,7 @@ class RestartPause {
   [[nodiscard]] bool wait(const std::string& end);
 
  private:
-  [[nodiscard]] unsigned long kills_of_cgroup() const;
+  [[nodiscard]] unsigned long cgroup_oom_kills() const;
 
   int counts_file_ = -1;
   // The file of the memory cgroup that counts OOM kills, or -1 if there is none.
@@ -31,7 +31,7 @@ class RestartPause {
   unsigned long restarts_ = 0;
   unsigned long memory_kills_ = 0;
   unsigned long kills_seen_ = 0;
-  std::chrono::seconds next_{1};
+  std::chrono::seconds next_delay_{1};
   std::chrono::steady_clock::time_point started_ = std::chrono::steady_clock::now();
 };
 

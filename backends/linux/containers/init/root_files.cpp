@@ -48,7 +48,7 @@ void write_root_files(const ContainerPlan& plan, const OwnRoot& root, const Erro
     if (!is_copied(plan, mount)) continue;
     const int source = open(mount.source.c_str(), O_RDONLY | O_CLOEXEC);
     errors.check(source >= 0, mount.source);
-    texts[mount.target.substr(kEtc.size())] = rest_of(source);
+    texts[mount.target.substr(kEtc.size())] = read_and_close(source);
   }
   for (const std::string& line : plan.network.extra_hosts) {
     std::string& hosts = texts["hosts"];

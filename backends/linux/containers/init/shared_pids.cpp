@@ -79,7 +79,7 @@ std::string start_keeper(int locks) {
   if (child > 0) waitpid(child, nullptr, 0);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   close(errors[1]);
-  return no_fork + rest_of(errors[0]);
+  return no_fork + read_and_close(errors[0]);
 }
 
 }  // namespace
@@ -136,7 +136,7 @@ int keep_shared_pids() {
   prctl(PR_SET_NAME, "meseta-init");
   // With SIGCHLD ignored, the kernel reaps the orphans that this process adopts.
   signal(SIGCHLD, SIG_IGN);
-  const int empty = new_file_system("tmpfs", {}, kNoPrograms | MOUNT_ATTR_RDONLY);
+  const int empty = new_file_system("tmpfs", {}, kNoSuidDevExec | MOUNT_ATTR_RDONLY);
   errors.check(empty >= 0 && fchdir(empty) == 0 && chroot(".") == 0, "the keeper's root folder");
   errors.check(set_byte_lock(kKeeperLocks, LockByte::Keeper, F_WRLCK), "the keeper's lock");
   close(kKeeperErrors);

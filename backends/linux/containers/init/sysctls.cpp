@@ -14,7 +14,7 @@ namespace meseta::init {
 void set_sysctls(const ContainerPlan& plan, const ErrorPipe& errors) {
   if (plan.sysctls.empty()) return;
   // The container's /proc/sys is read-only, and the agent's can be too, so a new one is mounted.
-  const Descriptor proc(new_file_system("proc", {}, kNoPrograms));
+  const Descriptor proc(new_file_system("proc", {}, kNoSuidDevExec));
   errors.check(proc.get() >= 0, "sysctls: /proc");
   for (const auto& [name, value] : plan.sysctls) {
     std::string path = "sys/" + name;

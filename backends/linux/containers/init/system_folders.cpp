@@ -19,12 +19,12 @@ void hide(int folder, const char* path, const ErrorPipe& errors) {
   struct stat about {};
   if (fstatat(folder, path, &about, 0) != 0) return;
   const int empty = S_ISDIR(about.st_mode)
-                        ? new_file_system("tmpfs", {}, kNoPrograms | MOUNT_ATTR_RDONLY)
+                        ? new_file_system("tmpfs", {}, kNoSuidDevExec | MOUNT_ATTR_RDONLY)
                         : copy_tree(AT_FDCWD, "/dev/null", 0);
   errors.check(attach_at(empty, folder, path), std::string("hide ") + path);
 }
 
-int new_terminals() {
+int new_devpts() {
   constexpr unsigned kFlags = MOUNT_ATTR_NOSUID | MOUNT_ATTR_NOEXEC;
   const int tree =
       new_file_system("devpts", {"ptmxmode", "0666", "mode", "0620", "gid", "5"}, kFlags);
@@ -50,11 +50,11 @@ void fill_devices(int folder, const ErrorPipe& errors) {
                                     {"pts/ptmx", "ptmx"}};
   for (const auto& link : kLinks) symlinkat(link[0], folder, link[1]);
   if (access("/proc/kcore", F_OK) == 0) symlinkat("/proc/kcore", folder, "core");
-  errors.check(mkdirat(folder, "pts", 0755) == 0 && attach_at(new_terminals(), folder, "pts"),
+  errors.check(mkdirat(folder, "pts", 0755) == 0 && attach_at(new_devpts(), folder, "pts"),
                "/dev/pts");
   // Skip /dev/mqueue if the kernel has no POSIX message queues, or if they belong to another user
   // namespace.
-  const int queues = new_file_system("mqueue", {}, kNoPrograms);
+  const int queues = new_file_system("mqueue", {}, kNoSuidDevExec);
   if (queues < 0 && (errno == ENODEV || errno == EPERM)) return;
   errors.check(mkdirat(folder, "mqueue", 0755) == 0 && attach_at(queues, folder, "mqueue"),
                "/dev/mqueue");

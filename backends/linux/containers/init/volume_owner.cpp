@@ -67,7 +67,7 @@ bool add_to_list(const char* name, const std::string& path, const struct stat& f
 // Makes `user` the owner of the files below `folder` that belong to the folder's previous owner.
 // Files with several hard links are left unchanged, because one of the links may be outside the
 // volume.
-void give_files_below(const std::string& folder, const struct stat& before, const Ids& user) {
+void chown_files_below(const std::string& folder, const struct stat& before, const Ids& user) {
   const auto give = [&](int above, const char* name, const struct stat& seen) {
     if (above == AT_FDCWD || seen.st_uid != before.st_uid) return;
     const Descriptor file = open_within(above, name, O_PATH | O_NOFOLLOW, RESOLVE_NO_XDEV);
@@ -84,7 +84,7 @@ void give_files_below(const std::string& folder, const struct stat& before, cons
 // Takes a lock that serializes containers which share a volume and start at the same time. It locks
 // the parent folder, because databases lock the volume itself. It stops waiting after about two
 // seconds, because any user may be able to hold that lock.
-Descriptor take_turn_at(const PlannedVolume& volume) {
+Descriptor lock_shared_volume(const PlannedVolume& volume) {
   Descriptor above(open((volume.folder + "/..").c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   for (int i = 0; i < 2'000 && flock(above.get(), LOCK_EX | LOCK_NB) != 0 && errno == EAGAIN; ++i) {
     usleep(1'000);
@@ -94,9 +94,9 @@ Descriptor take_turn_at(const PlannedVolume& volume) {
 
 }  // namespace
 
-bool open_volume_to(const Ids& user, const PlannedVolume& volume, int folder) {
+bool grant_volume_access(const Ids& user, const PlannedVolume& volume, int folder) {
   if (user.uid == 0) return true;
-  const Descriptor turn = volume.shared ? take_turn_at(volume) : Descriptor();
+  const Descriptor turn = volume.shared ? lock_shared_volume(volume) : Descriptor();
   struct stat about {};
   if (fstat(folder, &about) != 0) return false;
   if (about.st_uid == user.uid) return true;
@@ -106,7 +106,7 @@ bool open_volume_to(const Ids& user, const PlannedVolume& volume, int folder) {
     // cannot wait that long. The folder itself changes owner last, so that after a crash the next
     // launch resumes the walk.
     if (!volume.shared && volume.state != PlannedVolume::State::Changing)
-      give_files_below(path, about, user);
+      chown_files_below(path, about, user);
     return fchownat(folder, "", user.uid, user.gid, AT_EMPTY_PATH) == 0;
   }
   const unsigned access = ACL_READ | ACL_EXECUTE | (volume.read_only ? 0 : ACL_WRITE);

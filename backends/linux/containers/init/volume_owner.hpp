@@ -1,4 +1,4 @@
-// open_volume_to() gives the user of a container access to a persistent volume. What it does
+// grant_volume_access() gives the user of a container access to a persistent volume. What it does
 // depends on who the user is:
 //
 //     root                                 nothing, as an entrypoint may have chosen the owner
@@ -17,6 +17,6 @@ namespace meseta::init {
 
 // Gives `user` access to `folder`, which is a descriptor of the volume or of a folder in it. On
 // failure, returns false and sets errno.
-[[nodiscard]] bool open_volume_to(const Ids& user, const PlannedVolume& volume, int folder);
+[[nodiscard]] bool grant_volume_access(const Ids& user, const PlannedVolume& volume, int folder);
 
 }  // namespace meseta::init

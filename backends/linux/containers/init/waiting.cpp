@@ -21,14 +21,14 @@ namespace {
 // Returns true if `process` is a shell that would not forward `signal`: either `sh -c`, or a script
 // without a trap for that signal.
 bool is_plain_shell(pid_t process, int signal) {
-  const std::string line = text_of_process(process, "cmdline");
+  const std::string line = read_proc_file(process, "cmdline");
   const std::vector<std::string_view> words = parts_of(line, '\0');
   if (words.empty()) return false;
   const std::string_view name = words[0].substr(words[0].rfind('/') + 1);
   if (name != "sh" && name != "ash" && name != "dash" && name != "bash") return false;
   if (words.size() > 1 && words[1] == "-c") return true;
   constexpr std::string_view kCaught = "\nSigCgt:";
-  const std::string status = text_of_process(process, "status");
+  const std::string status = read_proc_file(process, "status");
   const std::size_t place = status.find(kCaught);
   if (place == std::string::npos) return true;
   return (std::strtoull(&status[place + kCaught.size()], nullptr, 16) >> (signal - 1) & 1U) == 0;
@@ -45,7 +45,7 @@ bool wait_for(pid_t child, const sigset_t& signals, AgentWatch agent, const Outp
   bool ended = false;
   Grace grace;
   for (;;) {
-    const timespec pause = grace.pause(std::min(agent.pause(), output.pause()));
+    const timespec pause = grace.time_left(std::min(agent.poll_seconds(), output.poll_seconds()));
     siginfo_t asked{};
     int signal = relay.wait(signals, asked, pause);
     if (signal < 0 && errno == EAGAIN && agent.expired()) signal = SIGQUIT;
@@ -69,7 +69,7 @@ bool wait_for(pid_t child, const sigset_t& signals, AgentWatch agent, const Outp
       status = of_one;
       ended = true;
       if (alone) kill(-child, stop_signal);
-      if (killed && !forced) ask_others(child, stop_signal);
+      if (killed && !forced) signal_other_children(child, stop_signal);
     }
     if (ended && (one < 0 || !killed || forced)) return killed;
     output.shorten();

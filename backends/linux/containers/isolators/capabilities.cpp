@@ -3,7 +3,7 @@
 namespace meseta {
 
 Result<void> CapabilitySets::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  const api::Container& wants = container.wants;
+  const api::Container& wants = container.spec;
   plan.capabilities = wants.capabilities ? wants.capabilities : effective_;
   plan.bounding = wants.bounding ? wants.bounding : bounding_;
   // A task that sets only a bounding set keeps the default capabilities that are within that set.

@@ -33,7 +33,7 @@ CpuCgroup::Settings CpuCgroup::settings_of(const ContainerConfig& container) con
   Settings settings{
       {first ? "cpu.shares" : "cpu.weight", std::to_string(first ? shares : weight_of(shares))}};
   const std::int64_t most = cpus_limit_milli(container, quota_);
-  const bool limited = quota_ || container.wants.cpus_max;
+  const bool limited = quota_ || container.spec.cpus_max;
   if (!limited || most == std::numeric_limits<std::int64_t>::max()) {
     if (container.had_cpus_max) {
       settings.emplace_back(first ? "cpu.cfs_quota_us" : "cpu.max", first ? "-1" : "max");
@@ -53,7 +53,7 @@ CpuCgroup::Settings CpuCgroup::settings_of(const ContainerConfig& container) con
 Result<void> CpuCgroup::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   auto& settings = cgroup_in(controller_, container.id, plan).settings;
   for (auto& setting : settings_of(container)) settings.push_back(std::move(setting));
-  static_cast<void>(cgroup_in(accounts_, container.id, plan));
+  static_cast<void>(cgroup_in(accounting_, container.id, plan));
   return {};
 }
 
@@ -70,7 +70,7 @@ void CpuCgroup::measure(const ContainerPlan& plan, ContainerUsage& usage) const 
     return value ? std::optional(static_cast<double>(*value) / unit) : std::nullopt;
   };
   const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
-  const ContainerPlan::Cgroup* const accounts = find_cgroup(accounts_, plan);
+  const ContainerPlan::Cgroup* const accounts = find_cgroup(accounting_, plan);
   if (cgroup == nullptr || accounts == nullptr) return;
   const char* const quota = controller_.version == 1 ? "/cpu.cfs_quota_us" : "/cpu.max";
   // Without a limit, the file contains no usable number, and `cpus_limit` stays unset.

@@ -16,7 +16,7 @@ class CpuCgroup final : public Isolator {
   // `accounts` is the controller that measures CPU time. It differs from `controller` only with
   // cgroups version 1. `quota` enables the hard limit.
   CpuCgroup(Cgroups::Controller controller, Cgroups::Controller accounts, bool quota)
-      : controller_(std::move(controller)), accounts_(std::move(accounts)), quota_(quota) {}
+      : controller_(std::move(controller)), accounting_(std::move(accounts)), quota_(quota) {}
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
                                      ContainerPlan& plan) const override;
@@ -28,7 +28,7 @@ class CpuCgroup final : public Isolator {
   [[nodiscard]] Settings settings_of(const ContainerConfig& container) const;
 
   Cgroups::Controller controller_;
-  Cgroups::Controller accounts_;
+  Cgroups::Controller accounting_;
   bool quota_;
 };
 

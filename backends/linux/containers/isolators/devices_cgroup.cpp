@@ -5,7 +5,7 @@
 namespace meseta {
 
 Result<void> DevicesCgroup::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  plan_device_rules({.others_closed = true}, controller_.version,
+  plan_device_rules({.denies_others = true}, controller_.version,
                     cgroup_in(controller_, container.id, plan));
   return {};
 }

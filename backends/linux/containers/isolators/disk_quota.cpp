@@ -62,7 +62,8 @@ std::uint64_t disk_use(const std::vector<std::string>& folders) {
 }
 
 Result<void> DiskQuota::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  if (container.disk_bytes == 0 && container.places.empty() && !container.is_executor) return {};
+  if (container.disk_bytes == 0 && container.volume_mounts.empty() && !container.is_executor)
+    return {};
   if (container.disk_bytes > 0) plan.disk_folder = container.sandbox;
   plan.disk_max = static_cast<std::uint64_t>(container.disk_bytes);
   if (interval_) plan.inspection_ms = static_cast<std::uint64_t>(*interval_ / milliseconds(1));

@@ -11,16 +11,17 @@ Result<void> GpuCards::prepare(const ContainerConfig& container, ContainerPlan& 
   auto devices = gpus_->plan(container, container.is_executor ? Reach::AllCards : Reach::Allocated);
   // If not all cards can be planned, plan only the allocated cards. An executor must not fail
   // because of cards that it may never need.
-  if (container.is_executor && (!devices || !devices->edits.others.empty())) {
+  if (container.is_executor && (!devices || !devices->edits.engine_only_edits.empty())) {
     devices = gpus_->plan(container, Reach::Allocated);
   }
   TRY(devices);
   const DeviceEdits& edits = devices->edits;
-  if (!edits.others.empty()) {
-    return refuse(edits.others.front() + " cannot be applied; it needs a Docker engine with CDI");
+  if (!edits.engine_only_edits.empty()) {
+    return refuse(edits.engine_only_edits.front() +
+                  " cannot be applied; it needs a Docker engine with CDI");
   }
   ContainerPlan::Cgroup& cgroup = cgroup_in(controller_, container.id, plan);
-  devices->rules.others_closed = has_device_rules(cgroup);
+  devices->rules.denies_others = has_device_rules(cgroup);
   const DeviceRules rules = rules_with(*devices, container.cards);
   plan_device_rules(rules, controller_.version, cgroup);
   if (devices->cards.empty() && !container.is_executor) return {};

@@ -8,13 +8,13 @@
 namespace meseta {
 
 Result<void> IpcNamespace::check(const ContainerConfig& container) {
-  if (!container.wants.share_ipc_namespace) return {};
+  if (!container.spec.share_ipc_namespace) return {};
   if (!container.parent.empty()) {
     return refuse(
         "container.linux_info.ipc_mode: SHARE_PARENT: containers in a task group cannot share an "
         "IPC namespace");
   }
-  if (container.wants.shared_memory == 0) return {};
+  if (container.spec.shared_memory == 0) return {};
   return refuse(
       "container.linux_info.shm_size: cannot be set when the container uses the agent's shared "
       "memory; leave out shm_size or ipc_mode");
@@ -22,11 +22,11 @@ Result<void> IpcNamespace::check(const ContainerConfig& container) {
 
 Result<void> IpcNamespace::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   TRY(check(container));
-  if (container.wants.share_ipc_namespace) return {};
+  if (container.spec.share_ipc_namespace) return {};
   plan.namespaces |= CLONE_NEWIPC | CLONE_NEWNS;
   mount_once({.kind = ContainerPlan::Mount::Kind::Memory,
               .target = "/dev/shm",
-              .size = container.wants.shared_memory},
+              .size = container.spec.shared_memory},
              plan);
   return {};
 }

@@ -17,7 +17,7 @@ struct MemoryFiles {
   const char* soft;
   const char* hard;
   const char* used;
-  const char* most;
+  const char* peak;
   const char* kills;
 };
 constexpr MemoryFiles kFiles[]{
@@ -30,7 +30,7 @@ const MemoryFiles& files_of(const Cgroups::Controller& controller) {
 }
 
 // With cgroups version 1, this file limits the sum of memory and swap.
-constexpr const char* kBoth = "memory.memsw.limit_in_bytes";
+constexpr const char* kMemoryAndSwap = "memory.memsw.limit_in_bytes";
 constexpr const char* kSwap = "memory.swap.max";
 
 // Returns true if the kernel killed a process because the container reached its own limit. An OOM
@@ -43,7 +43,7 @@ bool has_exceeded(const Cgroups::Controller& controller, const std::string& fold
   if (Cgroups::read_number(folder + "memory.failcnt").value_or(0) > 0) return true;
   // The kernel checks the limit on memory and swap together first. Linux 6.18 does not count the
   // failures at that limit, so there only the peak shows that it was reached.
-  const auto limit = Cgroups::read_number(folder + kBoth);
+  const auto limit = Cgroups::read_number(folder + kMemoryAndSwap);
   return Cgroups::read_number(folder + "memory.memsw.failcnt").value_or(0) > 0 ||
          (limit && Cgroups::read_number(folder + "memory.memsw.max_usage_in_bytes") >= limit);
 }
@@ -75,7 +75,7 @@ void measure_kernel_memory(int version, const std::string& cgroup, ContainerUsag
 std::optional<std::uint64_t> oom_score_of(const ContainerConfig& container,
                                           std::int64_t machine_bytes) {
   const std::int64_t request = std::max(container.mem_bytes, kMemoryMin);
-  const std::int64_t limit_megabytes = container.wants.mem_max.value_or(0) / 1'000;
+  const std::int64_t limit_megabytes = container.spec.mem_max.value_or(0) / 1'000;
   if (container.is_executor || limit_megabytes <= request >> 20U || machine_bytes <= 0)
     return std::nullopt;
   return static_cast<std::uint64_t>(1'000 -
@@ -85,7 +85,8 @@ std::optional<std::uint64_t> oom_score_of(const ContainerConfig& container,
 Result<void> MemoryCgroup::check_swap_limit(const Cgroups::Controller& controller) {
   // With cgroups version 2, the root cgroup lacks this file, but the containers' parent cgroup,
   // which is checked here, has it.
-  const std::string file = controller.folder + "/" + (controller.version == 1 ? kBoth : kSwap);
+  const std::string file =
+      controller.folder + "/" + (controller.version == 1 ? kMemoryAndSwap : kSwap);
   if (access(file.c_str(), F_OK) == 0) return {};
   return refuse("--cgroups-limit-swap needs a kernel with swap accounting; " + file +
                 " is missing");
@@ -97,12 +98,12 @@ Result<void> MemoryCgroup::prepare(const ContainerConfig& container, ContainerPl
   const std::int64_t soft = std::max(container.mem_bytes, kMemoryMin);
   settings.emplace_back(files.soft, std::to_string(soft));
   plan.oom_score = oom_score_of(container, sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGE_SIZE));
-  const std::optional<std::int64_t> most = container.wants.mem_max;
+  const std::optional<std::int64_t> most = container.spec.mem_max;
   if (most == std::numeric_limits<std::int64_t>::max()) return {};
   const std::int64_t hard = most ? std::max(*most / 1'000 << 20U, soft) : soft;
   settings.emplace_back(files.hard, std::to_string(hard));
   if (swap_limited_) {
-    settings.emplace_back(controller_.version == 1 ? kBoth : kSwap,
+    settings.emplace_back(controller_.version == 1 ? kMemoryAndSwap : kSwap,
                           controller_.version == 1 ? std::to_string(hard) : "0");
   }
   // Make the kernel kill all processes of the container together, because some of them could not
@@ -123,7 +124,7 @@ void MemoryCgroup::resize(const ContainerPlan& plan, const ContainerConfig& cont
   if (hard && *hard < most) {
     // Raise the limit on memory plus swap first, because the memory limit cannot exceed it.
     if (swap_limited_ && controller_.version == 1) {
-      Cgroups::write(folder + kBoth, std::to_string(most));
+      Cgroups::write(folder + kMemoryAndSwap, std::to_string(most));
     }
     Cgroups::write(folder + files.hard, std::to_string(most));
   }
@@ -143,18 +144,18 @@ std::optional<Limitation> MemoryCgroup::limitation(const ContainerPlan& plan, bo
       .reason = StatusReason::ContainerLimitationMemory,
       .message = "Memory limit exceeded: Requested: " +
                  megabytes(Cgroups::read_number(folder + files.hard)) +
-                 " Maximum Used: " + megabytes(Cgroups::read_number(folder + files.most))};
+                 " Maximum Used: " + megabytes(Cgroups::read_number(folder + files.peak))};
 }
 
 // With cgroups version 1, the kernel kills only one process of the container, and notifies the
 // agent through the returned descriptor.
-int MemoryCgroup::alarm(const ContainerPlan& plan) const {
+int MemoryCgroup::alarm_descriptor(const ContainerPlan& plan) const {
   const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
   if (cgroup == nullptr || controller_.version != 1 || plan.restarts) return -1;
-  return Cgroups::event(cgroup->folder, "memory.oom_control");
+  return Cgroups::open_eventfd(cgroup->folder, "memory.oom_control");
 }
 
-std::shared_ptr<const void> MemoryCgroup::count(const ContainerPlan& plan) const {
+std::shared_ptr<const void> MemoryCgroup::start_sampling(const ContainerPlan& plan) const {
   const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
   if (cgroup == nullptr) return nullptr;
   if (controller_.version == 2) {

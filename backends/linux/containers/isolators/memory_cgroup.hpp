@@ -34,8 +34,9 @@ class MemoryCgroup final : public Isolator {
   void resize(const ContainerPlan& plan, const ContainerConfig& container) const override;
   [[nodiscard]] std::optional<Limitation> limitation(const ContainerPlan& plan,
                                                      bool alarmed) const override;
-  [[nodiscard]] int alarm(const ContainerPlan& plan) const override;
-  [[nodiscard]] std::shared_ptr<const void> count(const ContainerPlan& plan) const override;
+  [[nodiscard]] int alarm_descriptor(const ContainerPlan& plan) const override;
+  [[nodiscard]] std::shared_ptr<const void> start_sampling(
+      const ContainerPlan& plan) const override;
   void measure(const ContainerPlan& plan, ContainerUsage& usage) const override;
 
  private:

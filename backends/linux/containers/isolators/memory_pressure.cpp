@@ -8,7 +8,7 @@ namespace meseta {
 
 MemoryPressure::MemoryPressure(const std::string& cgroup) {
   const auto ask = [&](const char* level) {
-    return Level{.event = Cgroups::event(cgroup, "memory.pressure_level", level)};
+    return Level{.event = Cgroups::open_eventfd(cgroup, "memory.pressure_level", level)};
   };
   levels_ = {ask("low"), ask("medium"), ask("critical")};
 }

@@ -29,7 +29,8 @@ class MemoryPressure {
 
  private:
   struct Level {
-    int event = -1;  // The eventfd from Cgroups::event(), or -1 if this level cannot be watched.
+    int event =
+        -1;  // The eventfd from Cgroups::open_eventfd(), or -1 if this level cannot be watched.
     std::uint64_t count = 0;
   };
   std::array<Level, 3> levels_;

@@ -25,12 +25,12 @@ NewContainer new_container(const ContainerConfig& container) {
                      .cpus_milli = container.cpus_milli,
                      .mem_bytes = container.mem_bytes,
                      .disk_bytes = container.disk_bytes,
-                     .image = container.wants.image,
+                     .image = container.spec.image,
                      .command = container.command,
-                     .by_image = container.by_image,
+                     .by_image = container.uses_image_program,
                      .environment = split_variables(container.variables)};
   for (const auto& [name, value] : container.labels) shown.labels.push_back({name, value});
-  for (const api::Container::Volume& volume : container.wants.volumes) {
+  for (const api::Container::Volume& volume : container.spec.volumes) {
     if (volume.from != api::Container::Volume::From::Host) continue;
     shown.volumes.push_back({volume.path, volume.target, volume.read_only});
   }
@@ -82,17 +82,17 @@ Result<void> ModuleIsolator::add(const ContainerSetup& setup, const ContainerCon
   return {};
 }
 
-bool ModuleIsolator::is_in(const ContainerPlan& plan) const {
+bool ModuleIsolator::is_used_by(const ContainerPlan& plan) const {
   return std::find(plan.modules.begin(), plan.modules.end(), name_) != plan.modules.end();
 }
 
 Result<void> ModuleIsolator::create(const ContainerPlan& plan) const {
-  return is_in(plan) ? module_->create(place_in(plan)) : Result<void>();
+  return is_used_by(plan) ? module_->create(place_in(plan)) : Result<void>();
 }
 
 // If the module's inspection itself fails, the container keeps running.
 std::optional<Limitation> ModuleIsolator::inspect(const ContainerPlan& plan) const {
-  if (!is_in(plan)) return std::nullopt;
+  if (!is_used_by(plan)) return std::nullopt;
   const auto why = module_->inspect(place_in(plan)).value_or(std::nullopt);
   if (!why) return std::nullopt;
   return Limitation{.message = name_ + ": " + *why};

@@ -19,15 +19,16 @@ namespace meseta {
 
 class ModuleIsolator final : public Isolator {
  public:
-  ModuleIsolator(std::string name, std::shared_ptr<const IsolatorModule> its, Cgroups cgroups)
+  ModuleIsolator(std::string name, std::shared_ptr<const IsolatorModule> isolator, Cgroups cgroups)
       : name_(std::move(name)),
-        isolator_(its.get()),
-        module_(std::move(its)),
+        isolator_(isolator.get()),
+        module_(std::move(isolator)),
         cgroups_(std::move(cgroups)) {}
   // Creates the isolator for a containerizer module. The containerizer calls add() instead of
   // prepare().
-  ModuleIsolator(std::string name, std::shared_ptr<const ContainerizerModule> its, Cgroups cgroups)
-      : name_(std::move(name)), module_(std::move(its)), cgroups_(std::move(cgroups)) {}
+  ModuleIsolator(std::string name, std::shared_ptr<const ContainerizerModule> containerizer,
+                 Cgroups cgroups)
+      : name_(std::move(name)), module_(std::move(containerizer)), cgroups_(std::move(cgroups)) {}
 
   [[nodiscard]] Result<void> add(const ContainerSetup& setup, const ContainerConfig& container,
                                  ContainerPlan& plan) const;
@@ -39,7 +40,7 @@ class ModuleIsolator final : public Isolator {
   [[nodiscard]] Result<void> clean_up(const ContainerPlan& plan) const override;
 
  private:
-  [[nodiscard]] bool is_in(const ContainerPlan& plan) const;
+  [[nodiscard]] bool is_used_by(const ContainerPlan& plan) const;
 
   std::string name_;
   const IsolatorModule* isolator_ = nullptr;

@@ -69,7 +69,7 @@ OwnFileSystem::OwnFileSystem(const ImageOptions& images) : images_(images) {
 }
 
 Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  const api::Container& wants = container.wants;
+  const api::Container& wants = container.spec;
   if (wants.image.empty()) return shared_.prepare(container, plan);
   auto layers = layers_of(wants.image);
   TRY(layers);
@@ -98,7 +98,7 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
   plan.folder = kSandbox;
   plan.image.folder = wants.working_folder;
   plan.read_only_root = wants.read_only;
-  if (!wants.image_user.empty() && plan.pull.empty())
+  if (!wants.image_user.empty() && plan.pull_command.empty())
     return refuse("image_user: an unpacked image has no configuration; expected an image archive");
   return add_volumes(container, plan);
 }
@@ -135,14 +135,14 @@ Result<std::optional<std::vector<std::string>>> OwnFileSystem::layers_of(
 Result<void> OwnFileSystem::plan_pull(const api::Container& wants, ContainerPlan& plan) const {
   if (wants.appc) return refuse("no such image in --images-dir: " + wants.image);
   TRY(parse_image_reference(wants.image, images_.registry));
-  plan.pull = {"meseta-pull", "--registry", images_.registry};
+  plan.pull_command = {"meseta-pull", "--registry", images_.registry};
   if (!images_.folder.empty()) {
-    plan.pull.insert(plan.pull.end(), {"--images-dir", images_.folder});
+    plan.pull_command.insert(plan.pull_command.end(), {"--images-dir", images_.folder});
   }
-  if (wants.docker.force_pull) plan.pull.emplace_back("--force");
-  if (wants.ignores_image_user) plan.pull.emplace_back("--as-root");
-  if (!wants.image_user.empty()) plan.pull.push_back("--user=" + wants.image_user);
-  plan.pull.push_back(wants.image);
+  if (wants.docker.force_pull) plan.pull_command.emplace_back("--force");
+  if (wants.ignores_image_user) plan.pull_command.emplace_back("--as-root");
+  if (!wants.image_user.empty()) plan.pull_command.push_back("--user=" + wants.image_user);
+  plan.pull_command.push_back(wants.image);
   const auto logins = logins_of(images_.logins);
   TRY(logins);
   if (logins->empty()) return {};

@@ -103,21 +103,21 @@ Result<std::unique_ptr<const Isolator>> PerfCgroup::make(Cgroups::Controller con
                                                          const PerfOptions& options) {
   const auto events = parse_perf_events(options.events);
   TRY(events);
-  std::unique_ptr<PerfCgroup> made(new PerfCgroup(std::move(controller)));
-  if (events->empty()) return made;
+  std::unique_ptr<PerfCgroup> isolator(new PerfCgroup(std::move(controller)));
+  if (events->empty()) return isolator;
   if (options.duration > options.interval)
     return refuse("--perf-duration is longer than --perf-interval; shorten it");
-  const Descriptor cgroup = open_cgroup_folder(made->controller_.folder);
+  const Descriptor cgroup = open_cgroup_folder(isolator->controller_.folder);
   const PerfEvent clock{.type = PERF_TYPE_SOFTWARE, .config = PERF_COUNT_SW_CPU_CLOCK};
   if (open_perf_counter(clock, cgroup, sched_getcpu()).get() < 0) {
-    return refuse("cannot count perf events in " + made->controller_.folder + ": " +
+    return refuse("cannot count perf events in " + isolator->controller_.folder + ": " +
                   strerror(errno));
   }
-  made->sampler_ = std::make_unique<Sampler<PerfSample>>(
+  isolator->sampler_ = std::make_unique<Sampler<PerfSample>>(
       options.interval, [events = *events, duration = options.duration](auto& sampler) {
         sample_perf_events(sampler, events, duration);
       });
-  return made;
+  return isolator;
 }
 
 Result<void> PerfCgroup::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
@@ -125,7 +125,7 @@ Result<void> PerfCgroup::prepare(const ContainerConfig& container, ContainerPlan
   return {};
 }
 
-std::shared_ptr<const void> PerfCgroup::count(const ContainerPlan& plan) const {
+std::shared_ptr<const void> PerfCgroup::start_sampling(const ContainerPlan& plan) const {
   const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
   if (cgroup == nullptr || !sampler_) return nullptr;
   return sampler_->add(cgroup->folder, {.began = time_since_1970()});

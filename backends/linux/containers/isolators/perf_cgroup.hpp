@@ -27,7 +27,8 @@ class PerfCgroup final : public Isolator {
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
                                      ContainerPlan& plan) const override;
-  [[nodiscard]] std::shared_ptr<const void> count(const ContainerPlan& plan) const override;
+  [[nodiscard]] std::shared_ptr<const void> start_sampling(
+      const ContainerPlan& plan) const override;
   void measure(const ContainerPlan& plan, ContainerUsage& usage) const override;
 
  private:

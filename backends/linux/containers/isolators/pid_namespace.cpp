@@ -7,7 +7,7 @@
 namespace meseta {
 
 bool PidNamespace::plan_namespace(const ContainerConfig& container, ContainerPlan& plan) {
-  if (container.wants.share_pid_namespace) {
+  if (container.spec.share_pid_namespace) {
     if (container.parent.empty()) return false;
     // The lock file is next to the executor's sandbox, where no task can replace it.
     plan.shared_pids = container.parent + ".pids";

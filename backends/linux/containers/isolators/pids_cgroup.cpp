@@ -7,7 +7,7 @@
 namespace meseta {
 
 Result<void> PidsCgroup::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  const std::uint32_t own = container.wants.processes_max;
+  const std::uint32_t own = container.spec.processes_max;
   const std::uint32_t most = own == 0 ? pids_max_ : std::min(own, pids_max_);
   cgroup_in(controller_, container.id, plan)
       .settings.emplace_back("pids.max", std::to_string(most));

@@ -10,7 +10,7 @@
 namespace meseta {
 
 Result<void> ProcessLimits::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  for (const api::Container::Limit& limit : container.wants.limits) {
+  for (const api::Container::Limit& limit : container.spec.limits) {
     const auto* const known = std::find_if(std::begin(kNamedLimits), std::end(kNamedLimits),
                                            [&](auto& each) { return limit.name == each.name; });
     if (known == std::end(kNamedLimits)) return refuse("unknown limit RLMT_" + limit.name);

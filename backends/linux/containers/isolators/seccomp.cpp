@@ -25,7 +25,7 @@ using Filter = std::unique_ptr<void, decltype(&seccomp_release)>;
 
 // The capabilities that Docker gives a container by default. Docker's profiles assume these unless
 // a container specifies its own.
-constexpr cap_value_t kUsualCapabilities[]{
+constexpr cap_value_t kDefaultCapabilities[]{
     CAP_AUDIT_WRITE, CAP_CHOWN,   CAP_DAC_OVERRIDE,     CAP_FOWNER,    CAP_FSETID,
     CAP_KILL,        CAP_MKNOD,   CAP_NET_BIND_SERVICE, CAP_NET_RAW,   CAP_SETFCAP,
     CAP_SETGID,      CAP_SETPCAP, CAP_SETUID,           CAP_SYS_CHROOT};
@@ -100,7 +100,7 @@ bool has_capability(std::uint64_t set, const std::string& name) {
 
 // Returns true if the condition `{"caps": [...], "arches": [...]}` in `whom` holds: the task has
 // all of `caps`, and this machine's architecture is one of `arches`.
-bool is_for(const JsonValue& whom, std::uint64_t capabilities) {
+bool condition_holds(const JsonValue& whom, std::uint64_t capabilities) {
   if (const JsonValue* const arches = whom.find("arches")) {
     if (!arches->items.empty() && !has_item(*arches, kArchitecture)) return false;
   }
@@ -110,17 +110,17 @@ bool is_for(const JsonValue& whom, std::uint64_t capabilities) {
          });
 }
 
-bool counts(const JsonValue& rule, std::uint64_t capabilities) {
+bool rule_applies(const JsonValue& rule, std::uint64_t capabilities) {
   const JsonValue* const included = rule.find("includes");
   const JsonValue* const excluded = rule.find("excludes");
-  if (included != nullptr && !is_for(*included, capabilities)) return false;
+  if (included != nullptr && !condition_holds(*included, capabilities)) return false;
   const bool none = excluded == nullptr || excluded->keys.empty();
-  return none || !is_for(*excluded, capabilities);
+  return none || !condition_holds(*excluded, capabilities);
 }
 
-std::uint64_t usual_capabilities() {
+std::uint64_t default_capabilities() {
   std::uint64_t all = 0;
-  for (const cap_value_t capability : kUsualCapabilities) all |= std::uint64_t{1} << capability;
+  for (const cap_value_t capability : kDefaultCapabilities) all |= std::uint64_t{1} << capability;
   return all;
 }
 
@@ -151,8 +151,8 @@ void add_architectures(const Filter& filter, const JsonValue& profile) {
   if (map == nullptr) return;
   for (const JsonValue& entry : map->items) {
     const JsonValue* const name = entry.find("architecture");
-    const bool ours = name != nullptr && architecture_of(name->text) == seccomp_arch_native();
-    if (ours) add(entry.find("subArchitectures"));
+    const bool is_native = name != nullptr && architecture_of(name->text) == seccomp_arch_native();
+    if (is_native) add(entry.find("subArchitectures"));
   }
 }
 
@@ -209,7 +209,7 @@ Result<std::string> compile_seccomp_profile(std::string_view json,
   add_architectures(filter, *profile);
   if (const JsonValue* const rules = profile->find("syscalls")) {
     for (const JsonValue& rule : rules->items) {
-      if (!counts(rule, capabilities.value_or(usual_capabilities()))) continue;
+      if (!rule_applies(rule, capabilities.value_or(default_capabilities()))) continue;
       TRY(add_rule(filter, rule, *otherwise));
     }
   }
@@ -218,11 +218,11 @@ Result<std::string> compile_seccomp_profile(std::string_view json,
 
 Result<std::optional<Seccomp::Profile>> Seccomp::profile_of(
     const ContainerConfig& container) const {
-  if (container.wants.seccomp_unconfined) {
-    if (container.wants.seccomp.empty()) return std::nullopt;
+  if (container.spec.seccomp_unconfined) {
+    if (container.spec.seccomp.empty()) return std::nullopt;
     return refuse("expected either profile_name or unconfined, not both");
   }
-  const std::string& name = container.wants.seccomp.empty() ? profile_ : container.wants.seccomp;
+  const std::string& name = container.spec.seccomp.empty() ? profile_ : container.spec.seccomp;
   if (name.empty()) return std::nullopt;
   if (folder_.empty() || name.find('/') != std::string::npos || name.starts_with('.')) {
     return refuse("profile '" + name + "': expected the name of a file in --seccomp-config-dir");

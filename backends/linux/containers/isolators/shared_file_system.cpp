@@ -7,14 +7,14 @@ namespace meseta {
 
 Result<void> SharedFileSystem::prepare(const ContainerConfig& container,
                                        ContainerPlan& plan) const {
-  if (!container.wants.image.empty()) {
+  if (!container.spec.image.empty()) {
     return refuse("container.mesos.image: needs --isolation=filesystem/linux on this agent");
   }
   TRY(add_volumes(container, plan));
   // Disable setuid programs, because they would trust a folder such as /etc that the task has
   // replaced with a volume.
   const bool root = !container.owner || container.owner->uid == 0;
-  if (!container.wants.volumes.empty() && !root) plan.no_new_privileges = true;
+  if (!container.spec.volumes.empty() && !root) plan.no_new_privileges = true;
   return {};
 }
 

@@ -21,7 +21,7 @@ bool is_container_hostname(const std::string& name) {
 }  // namespace
 
 Result<void> plan_hostname(const ContainerConfig& container, ContainerPlan& plan) {
-  const std::string& chosen = container.wants.hostname;
+  const std::string& chosen = container.spec.hostname;
   if (!is_container_hostname(chosen)) {
     return refuse("container.hostname: expected at most 64 letters, digits, '-', '.' and '_'");
   }
@@ -35,7 +35,7 @@ Result<void> plan_hostname(const ContainerConfig& container, ContainerPlan& plan
 }
 
 Result<void> UtsNamespace::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  const api::Container& wants = container.wants;
+  const api::Container& wants = container.spec;
   if (wants.hostname.empty() || !wants.networks.empty()) return {};
   // The init writes the hostname into copies of these two files. A container with an image gets
   // such copies anyway.

@@ -59,9 +59,9 @@ Result<std::size_t> clean_up_agents(const std::string& work, const IsolationOpti
   TRY(lock);
   Reactor reactor;  // This reactor never runs, because nothing here is asynchronous.
   std::string names = "mesos";
-  for (const auto& [name, its] : modules.containerizers) names.append(",").append(name);
+  for (const auto& [name, containerizer] : modules.containerizers) names.append(",").append(name);
   std::string isolation;
-  for (const auto& [name, its] : modules.isolators) isolation.append(name).append(",");
+  for (const auto& [name, isolator] : modules.isolators) isolation.append(name).append(",");
   const auto make = Containerizers::make(names, isolation, modules);
   TRY(make);
   // The path of meseta-init is needed to find meseta-docker next to it, which rescues the files

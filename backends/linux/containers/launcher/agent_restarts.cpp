@@ -17,7 +17,8 @@ constexpr Duration kSweepInterval = minutes(1);
 
 }  // namespace
 
-Result<void> ContainerLauncher::join(NodeId agent, std::string work, std::optional<Access> access) {
+Result<void> ContainerLauncher::add_agent(NodeId agent, std::string work,
+                                          std::optional<Access> access) {
   const Result<int> lock = await_lock(lock_of(work));
   TRY(lock);
   TaskFolder::drop_copies(work);
@@ -37,31 +38,33 @@ Result<void> ContainerLauncher::join(NodeId agent, std::string work, std::option
 // engine can be down at any one attempt.
 void ContainerLauncher::sweep(NodeId agent) {
   const auto host = agents_.find(agent);
-  if (host == agents_.end() || !containerizers_->sweeps()) return;
+  if (host == agents_.end() || !containerizers_->removes_orphans()) return;
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
-      [containerizers = containerizers_, work = host->second.work] { containerizers->sweep(work); },
+      [containerizers = containerizers_, work = host->second.work] {
+        containerizers->remove_orphans(work);
+      },
       [] {});
   reactor_.after(kSweepInterval, [this, agent] { sweep(agent); });
 }
 
-void ContainerLauncher::leave(NodeId agent) {
+void ContainerLauncher::remove_agent(NodeId agent) {
   std::vector<Task> tasks;
   for (auto task = tasks_.begin(); task != tasks_.end();) {
-    const auto its = task++;
-    if (its->first.agent != agent) continue;
+    const auto entry = task++;
+    if (entry->first.agent != agent) continue;
     // Complete a launch that has begun, so that the next agent process finds the container.
-    if (its->second.ready.valid()) {
-      if (auto ready = its->second.ready.get();
-          ready && its->second.outlives && ready->named.plugins.empty()) {
-        begin(its->first, its->second, *std::move(ready));
+    if (entry->second.ready.valid()) {
+      if (auto ready = entry->second.ready.get();
+          ready && entry->second.outlives_agent && ready->named.plugins.empty()) {
+        start_container(entry->first, entry->second, *std::move(ready));
       }
     }
-    tasks.push_back(std::move(tasks_.extract(its).mapped()));
+    tasks.push_back(std::move(tasks_.extract(entry).mapped()));
   }
   // First ask all containers that end with the agent to stop, and then wait for them one by one.
   for (const Task& task : tasks) {
-    if (task.containerizer != nullptr && !task.outlives) {
+    if (task.containerizer != nullptr && !task.outlives_agent) {
       task.containerizer->kill(task.container, {});
     }
   }
@@ -69,7 +72,7 @@ void ContainerLauncher::leave(NodeId agent) {
     if (task.containerizer != nullptr) task.containerizer->forget(task.container);
   }
   for (const Task& task : tasks) {
-    if (!task.outlives && task.folder.exists()) {
+    if (!task.outlives_agent && task.folder.exists()) {
       containerizers_->of(task.folder).destroy_now(task.folder);
     }
   }
@@ -89,7 +92,7 @@ void ContainerLauncher::recover(NodeId agent, FrameworkId framework, const Text&
                          MemberPaths::of(InitFolder(folder.path()).plan(), parent));
   }
   Task known{.folder = folder,
-             .outlives = true,
+             .outlives_agent = true,
              .containerizer = &containerizers_->of(folder),
              .container = folder.container(),
              .parent = container_name(executor_sandbox(folder.sandbox()))};
@@ -101,10 +104,10 @@ void ContainerLauncher::recover(NodeId agent, FrameworkId framework, const Text&
     secrets->recover(folder);
     known.secrets = secrets;
   }
-  const Task& its = tasks_.insert_or_assign(key, std::move(known)).first->second;
-  its.containerizer->recover(folder, callbacks(key, its.container));
-  watch(key, its);
-  if (!its.parent.empty()) recover_order(key, its);
+  const Task& recovered = tasks_.insert_or_assign(key, std::move(known)).first->second;
+  recovered.containerizer->recover(folder, callbacks(key, recovered.container));
+  watch(key, recovered);
+  if (!recovered.parent.empty()) recover_order(key, recovered);
 }
 
 // Recovers the start order of a task in a task group, and kills the task if it waits for a task

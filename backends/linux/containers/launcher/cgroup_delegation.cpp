@@ -15,7 +15,7 @@ namespace {
 
 constexpr const char* kSystemdHierarchy = "name=systemd";
 
-std::string cgroup_above(const std::string& path) { return path.substr(0, path.rfind('/')); }
+std::string parent_cgroup(const std::string& path) { return path.substr(0, path.rfind('/')); }
 
 // Returns true if the cgroup `folder` has one of the extended attributes with which systemd marks a
 // delegated cgroup in cgroups version 2.
@@ -35,8 +35,8 @@ Result<CgroupHome> scope_beside(const ServiceUnit& service, const std::string& p
         "--cgroups-root: '" + root +
         "' is not a valid systemd scope name; expected letters, digits, '-', '_' and '.'");
   }
-  std::string manager = cgroup_above(path);
-  while (manager.ends_with(".slice")) manager = cgroup_above(manager);
+  std::string manager = parent_cgroup(path);
+  while (manager.ends_with(".slice")) manager = parent_cgroup(manager);
   CgroupHome home{.path = manager + "/" + scope};
   home.start_scope = [service, scope, folder = cgroups.folder_of("", home.path)] {
     return service.start_scope(scope, folder);
@@ -51,11 +51,11 @@ Result<CgroupHome> find_cgroup_home(const std::string& root) {
   const std::string memberships = read_file("/proc/self/cgroup").value_or("");
   const Cgroups cgroups(read_file("/proc/self/mountinfo").value_or(""), root);
   std::string path(systemd_path(memberships));
-  if (path.ends_with(std::string("/") + CgroupHome::kLeaf)) path = cgroup_above(path);
+  if (path.ends_with(std::string("/") + CgroupHome::kLeaf)) path = parent_cgroup(path);
   if (path.size() <= 1) return CgroupHome();
   const auto service = ServiceUnit::find(memberships);
   // With `DelegateSubgroup=`, systemd starts the process in a child of the service's cgroup.
-  if (service && cgroup_above(path).ends_with("/" + service->name)) path = cgroup_above(path);
+  if (service && parent_cgroup(path).ends_with("/" + service->name)) path = parent_cgroup(path);
   const bool is_service = service && path.ends_with("/" + service->name);
   const bool delegated = is_marked_delegated(cgroups.folder_of("", path)) ||
                          (is_service && service->property("Delegate") == "yes");

@@ -14,7 +14,7 @@ namespace meseta {
 
 void ContainerLauncher::end_unlaunched(const Key& key, Task& task, ContainerEnd end) {
   task.containerizer = &containerizers_->of(task.folder);
-  ended(key, std::string(task.container), std::move(end));
+  on_ended(key, std::string(task.container), std::move(end));
 }
 
 Containerizer::Callbacks ContainerLauncher::callbacks(const Key& key,
@@ -31,13 +31,13 @@ Containerizer::Callbacks ContainerLauncher::callbacks(const Key& key,
                   if (step.name == "fetch") task->cause = services::kFilesCause;
                 }
               },
-          .started = [this, key, container] { started(key, container); }};
+          .started = [this, key, container] { on_started(key, container); }};
 }
 
 void ContainerLauncher::watch(const Key& key, const Task& task) {
   task.containerizer->wait(task.container,
                            [this, key, container = task.container](const ContainerEnd& end) {
-                             ended(key, container, end);
+                             on_ended(key, container, end);
                            });
 }
 
@@ -46,17 +46,17 @@ ContainerLauncher::Task* ContainerLauncher::find(const Key& key, const std::stri
   return task != tasks_.end() && task->second.container == container ? &task->second : nullptr;
 }
 
-void ContainerLauncher::started(const Key& key, const std::string& container) {
+void ContainerLauncher::on_started(const Key& key, const std::string& container) {
   Task* const task = find(key, container);
   if (task == nullptr) return;
   task->started = true;
-  agents_.at(key.agent).order.reach({key.framework, key.task}, TaskOrder::Stage::Started);
-  task->since = reactor_.clock().now();
+  agents_.at(key.agent).order.set_stage({key.framework, key.task}, TaskOrder::Stage::Started);
+  task->started_at = reactor_.clock().now();
   bool taken = false;
   for (const Listener& listener : listeners_)
     taken |= listener.started && listener.started(key.agent, {key.framework, key.task});
   if (taken) return;
-  reactor_.loop().post(key.agent, TaskStarted{key.framework, key.task}, task->since);
+  reactor_.loop().post(key.agent, TaskStarted{key.framework, key.task}, task->started_at);
   reactor_.turn();
   fault_point("start: told");
 }
@@ -77,18 +77,18 @@ void ContainerLauncher::report_steps(const Key& key, const std::string& containe
   }
 }
 
-void ContainerLauncher::ended(const Key& key, const std::string& container, ContainerEnd end) {
+void ContainerLauncher::on_ended(const Key& key, const std::string& container, ContainerEnd end) {
   const Task* const known = find(key, container);
   if (known == nullptr) return;
-  if (known->outlives && (!known->warnings.empty() || *known->cause != '\0')) {
+  if (known->outlives_agent && (!known->warnings.empty() || *known->cause != '\0')) {
     if (auto facts = find_container(key.agent, {key.framework, key.task}, {}))
-      warned_[key] = *std::move(facts);
+      ended_facts_[key] = *std::move(facts);
   }
   Task task = std::move(tasks_.extract(key).mapped());
   if (task.eviction && end.killed) end.limitation = task.eviction;
   if (task.unhealthy && end.killed) end.message = task.health_failure;
   if (task.started) {
-    const Duration ran = reactor_.clock().now() - task.since;
+    const Duration ran = reactor_.clock().now() - task.started_at;
     report_steps(key, container, {.container = {}, .list = {{"wait", ran, end_failure(end)}}});
   }
   report_steps(key, container, end.steps);
@@ -96,15 +96,15 @@ void ContainerLauncher::ended(const Key& key, const std::string& container, Cont
   if (!mounts.has(container)) return remove_and_report(key, task, end);
   // Unmount the plugin volumes before the end is reported, because the framework may attach them to
   // another machine as soon as it learns of the end.
-  mounts.release(container, [this, key, end, its = std::make_shared<Task>(std::move(task))] {
-    remove_and_report(key, *its, end);
+  mounts.release(container, [this, key, end, ended_task = std::make_shared<Task>(std::move(task))] {
+    remove_and_report(key, *ended_task, end);
   });
 }
 
 void ContainerLauncher::remove_and_report(const Key& key, const Task& task,
                                           const ContainerEnd& end) {
   const std::string& container = task.container;
-  if (task.outlives) return report(key, end);
+  if (task.outlives_agent) return report(key, end);
   task.containerizer->destroy(task.folder, [=, this](const ContainerSteps& steps) {
     report_steps(key, container, steps);
     if (agents_.contains(key.agent)) report(key, end);
@@ -112,20 +112,20 @@ void ContainerLauncher::remove_and_report(const Key& key, const Task& task,
 }
 
 void ContainerLauncher::report(const Key& key, const ContainerEnd& end) {
-  agents_.at(key.agent).parents.ended({key.framework, key.task});
-  TaskEnded told = task_report(key.framework, key.task, end);
+  agents_.at(key.agent).parents.on_ended({key.framework, key.task});
+  TaskEnded task_ended = task_report(key.framework, key.task, end);
   if (end.how == ContainerEnd::How::Unlaunchable)
-    told.message = Text(without_secret_words(key, told.message.str()));
+    task_ended.message = Text(without_secret_words(key, task_ended.message.str()));
   secret_words_.erase(key);
   TaskOrder& order = agents_.at(key.agent).order;
   order.forget({key.framework, key.task});
-  if (told.state == TaskState::Finished)
-    order.reach({key.framework, key.task}, TaskOrder::Stage::Finished);
+  if (task_ended.state == TaskState::Finished)
+    order.set_stage({key.framework, key.task}, TaskOrder::Stage::Finished);
   bool taken = false;
   for (const Listener& listener : listeners_)
-    taken |= listener.ended && listener.ended(key.agent, told);
+    taken |= listener.ended && listener.ended(key.agent, task_ended);
   if (taken) return;
-  reactor_.loop().post(key.agent, std::move(told), reactor_.clock().now());
+  reactor_.loop().post(key.agent, std::move(task_ended), reactor_.clock().now());
   reactor_.turn();
 }
 
@@ -133,31 +133,31 @@ void ContainerLauncher::kill(NodeId agent, FrameworkId framework, const Text& ta
                              Duration grace) {
   const auto found = tasks_.find({agent, framework, task});
   if (found == tasks_.end()) return;
-  Task& its = found->second;
-  its.killed = std::min(its.killed.value_or(grace), grace);
-  if (its.containerizer != nullptr) return its.containerizer->kill(its.container, grace);
-  if (agents_.at(agent).mounts->has(its.container))
-    end_unlaunched({agent, framework, task}, its, killed_early());
+  Task& entry = found->second;
+  entry.kill_grace = std::min(entry.kill_grace.value_or(grace), grace);
+  if (entry.containerizer != nullptr) return entry.containerizer->kill(entry.container, grace);
+  if (agents_.at(agent).mounts->has(entry.container))
+    end_unlaunched({agent, framework, task}, entry, killed_early());
 }
 
 bool ContainerLauncher::evict(NodeId agent, const TaskId& task, const std::string& container,
                               const std::string& why) {
-  Task* const its = find({agent, task.framework, task.name}, container);
-  if (its == nullptr || its->containerizer == nullptr || its->eviction) return false;
+  Task* const entry = find({agent, task.framework, task.name}, container);
+  if (entry == nullptr || entry->containerizer == nullptr || entry->eviction) return false;
   constexpr std::size_t kWhyBytesMax = 1024;
-  its->eviction = {StatusReason::ContainerPreempted, "Evicted: " + why.substr(0, kWhyBytesMax)};
-  its->containerizer->kill(container, {});
+  entry->eviction = {StatusReason::ContainerPreempted, "Evicted: " + why.substr(0, kWhyBytesMax)};
+  entry->containerizer->kill(container, {});
   return true;
 }
 
 void ContainerLauncher::reap(NodeId agent, FrameworkId framework, const Text& task) {
   const Key key{agent, framework, task};
   Agent& host = agents_.at(agent);
-  warned_.erase(key);
-  host.parents.reaped({framework, task});
+  ended_facts_.erase(key);
+  host.parents.on_reaped({framework, task});
   const TaskFolder folder(host.work, framework, task);
   if (!folder.exists()) return;
-  const TaskFolder away = folder.put_away();
+  const TaskFolder away = folder.move_aside();
   containerizers_->of(away).destroy(
       away, [this, key, container = away.container()](const ContainerSteps& steps) {
         report_steps(key, container, steps);

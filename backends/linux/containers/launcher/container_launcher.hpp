@@ -6,7 +6,7 @@
 //
 //     task_start.cpp           from launch() until the task has a container
 //     container_launcher.cpp   from then until the container has ended
-//     agent_restarts.cpp       join(), leave() and recover()
+//     agent_restarts.cpp       add_agent(), remove_agent() and recover()
 //     task_resources.cpp       changes to the resources of executors
 //     task_queries.cpp         queries about running containers
 //     task_checks.cpp          health checks and other checks
@@ -55,15 +55,15 @@ class ContainerLauncher final : public HostLauncher {
 
   // Returns the folders of the image layers and the fetch caches. Unless `options` names other
   // folders, they are in the agent's folder `work`.
-  [[nodiscard]] static KeptFiles kept_files(const SandboxOptions& options,
-                                            const std::string& work) {
+  [[nodiscard]] static DownloadCaches kept_files(const SandboxOptions& options,
+                                                 const std::string& work) {
     return {.layers = options.image_store.empty() ? work + "/images" : options.image_store,
             .fetched = options.fetch_cache.empty() ? work + "/fetched" : options.fetch_cache};
   }
 
-  [[nodiscard]] Result<void> join(NodeId agent, std::string work,
-                                  std::optional<Access> access) override;
-  void leave(NodeId agent) override;
+  [[nodiscard]] Result<void> add_agent(NodeId agent, std::string work,
+                                       std::optional<Access> access) override;
+  void remove_agent(NodeId agent) override;
 
   void launch(NodeId agent, const RunTask& run) override;
   void check(NodeId agent, const RunTask& run, CheckPurpose purpose) override;
@@ -90,7 +90,7 @@ class ContainerLauncher final : public HostLauncher {
                                                              const TaskId& task) const override;
   bool evict(NodeId agent, const TaskId& task, const std::string& container,
              const std::string& why) override;
-  void listen(const Listener& listener) override { listeners_.push_back(listener); }
+  void add_listener(const Listener& listener) override { listeners_.push_back(listener); }
   void on_full_disk(const MakeRoom& make_room) override { make_room_ = make_room; }
 
  private:
@@ -115,21 +115,21 @@ class ContainerLauncher final : public HostLauncher {
   };
   struct Task {
     TaskFolder folder;
-    bool outlives = false;  // True if the task keeps running without the agent's process.
+    bool outlives_agent = false;  // True if the task keeps running without the agent's process.
     // The sequence number of the task's launch among all launches of this launcher.
     std::uint64_t launch = 0;
     // The result of preparing the container. The future is valid while another thread prepares it.
     std::future<Result<TaskLaunch::Ready>> ready;
     // The grace period of the task's kill, or nullopt if it was not killed. A kill can arrive while
     // the container is still being prepared.
-    std::optional<Duration> killed;
+    std::optional<Duration> kill_grace;
     // The containerizer that runs the task. It is null while the container is being prepared.
     Containerizer* containerizer = nullptr;
     std::string container;  // The id of the task's container.
     // The container id of the task group's executor, or empty if the task is in no group.
     std::string parent;
     std::string executor;  // The id of the task's executor, or empty if the task was recovered.
-    Time since;            // The time at which the task's program started or was recovered.
+    Time started_at;       // The time at which the task's program started or was recovered.
     bool started = false;  // True once the task's program has started.
     bool had_cpus_max = false;
     std::optional<Limitation> eviction;
@@ -159,8 +159,8 @@ class ContainerLauncher final : public HostLauncher {
   [[nodiscard]] Result<void> join_group(NodeId agent, const RunTask& run, ContainerLaunch& launch);
   void recover_order(const Key& key, const Task& task);
   void prepare(const Key& key, std::uint64_t number, TaskLaunch launch);
-  void prepared(const Key& key, std::uint64_t launch, const ContainerSteps& steps);
-  void begin(const Key& key, Task& task, TaskLaunch::Ready ready);
+  void on_prepared(const Key& key, std::uint64_t launch, const ContainerSteps& steps);
+  void start_container(const Key& key, Task& task, TaskLaunch::Ready ready);
   // Lets volume plugins mount the task's volumes, and then continues the launch. Until then, the
   // task's `containerizer` stays null.
   void mount_volumes(const Key& key, TaskLaunch::Ready ready);
@@ -168,14 +168,14 @@ class ContainerLauncher final : public HostLauncher {
   void remove_and_report(const Key& key, const Task& task, const ContainerEnd& end);
   [[nodiscard]] Containerizer::Callbacks callbacks(const Key& key, const std::string& container);
   void watch(const Key& key, const Task& task);
-  void started(const Key& key, const std::string& container);
-  void ended(const Key& key, const std::string& container, ContainerEnd end);
+  void on_started(const Key& key, const std::string& container);
+  void on_ended(const Key& key, const std::string& container, ContainerEnd end);
   void report(const Key& key, const ContainerEnd& end);
   void report_check(const Key& key, CheckPurpose purpose, std::optional<std::int32_t> value);
   // Reports the next health result from the image's HEALTHCHECK. `arguments` are the words of the
   // task's check command, which api/image_check.hpp describes.
-  void check_by_image(const Key& key, Task& task, const Ref<TaskInfo>& info,
-                      const std::vector<std::string>& arguments);
+  void report_image_health(const Key& key, Task& task, const Ref<TaskInfo>& info,
+                           const std::vector<std::string>& arguments);
   void run_image_check(const Key& key, const Task& task, const Ref<TaskInfo>& info);
   void report_steps(const Key& key, const std::string& container,
                     const ContainerSteps& steps) const;
@@ -201,7 +201,7 @@ class ContainerLauncher final : public HostLauncher {
   // The facts about ended checkpointed tasks that have a warning or a failure cause. They are kept
   // until the task is reaped, because a short task can end before its first status update is stored
   // and sent.
-  std::map<Key, api::ContainerFacts> warned_;
+  std::map<Key, api::ContainerFacts> ended_facts_;
   std::uint64_t launches_ = 0;
 };
 

@@ -51,8 +51,8 @@ void describe_containers(Reactor& reactor,
   const auto all = std::make_shared<Description>(Description{
       HostLauncher::RunningContainers(containers.size()), asked.size(), question, std::move(done)});
   if (asked.empty()) return reactor.after({}, [all] { all->done(std::move(all->containers)); });
-  for (const auto& [containerizer, its] : asked) {
-    add_containers(*containerizer, its.ids, its.places, all);
+  for (const auto& [containerizer, batch] : asked) {
+    add_containers(*containerizer, batch.ids, batch.places, all);
   }
 }
 

@@ -49,10 +49,10 @@ std::string largest_disk_user(const std::string& work) {
   constexpr std::uint64_t kBlockBytes = 512;
   // A task or volume is named only if it uses more than 1/100 of the disk.
   constexpr std::uint64_t kNotablePart = 100;
-  const DiskRoom room = DiskRoom::of(work);
-  const bool counts_files = room.lack() == "inodes";
+  const DiskRoom capacity = DiskRoom::of(work);
+  const bool counts_files = capacity.lack() == "inodes";
   std::string largest;
-  std::uint64_t most = (counts_files ? room.inodes : room.bytes) / kNotablePart;
+  std::uint64_t most = (counts_files ? capacity.inodes : capacity.bytes) / kNotablePart;
   const auto measure = [&](std::string name, const std::vector<std::string>& roots) {
     std::uint64_t used = 0;
     const TreeVisitor count{.found = [&](int, const char*, const struct stat& about) {
@@ -81,7 +81,7 @@ std::string largest_disk_user(const std::string& work) {
     return counts_files ? counted(count, "file") : readable_bytes(static_cast<double>(count));
   };
   return largest + " is the largest, with " + amount(most) + " of " +
-         amount(counts_files ? room.inodes : room.bytes);
+         amount(counts_files ? capacity.inodes : capacity.bytes);
 }
 
 }  // namespace meseta

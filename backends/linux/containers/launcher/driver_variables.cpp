@@ -29,7 +29,7 @@ bool has_agent_address(const api::Container& container) {
 
 void add_operator_variables(ContainerLaunch& launch) {
   const ContainerConfig& container = launch.container;
-  if (container.wants.type == api::Container::Type::Docker && !container.is_executor) return;
+  if (container.spec.type == api::Container::Type::Docker && !container.is_executor) return;
   for (const std::string& variable : launch.sandboxes.variables) {
     const std::string name = variable.substr(0, variable.find('='));
     const bool is_taken = name != "PATH" && has_variable(launch.variables, name);
@@ -42,7 +42,7 @@ void DriverVariables::add_to(ContainerLaunch& launch) const {
     if (!command_sets(launch.command, name) && !has_variable(launch.variables, name))
       launch.variables.push_back(name + "=" + value);
   };
-  const api::Container& wants = launch.container.wants;
+  const api::Container& wants = launch.container.spec;
   // A container with an image cannot see the host's library, and the image may have its own.
   if (!java_library.empty() && wants.image.empty() &&
       !command_sets(launch.command, "MESOS_NATIVE_LIBRARY")) {

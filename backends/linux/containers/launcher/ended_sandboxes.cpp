@@ -27,7 +27,7 @@ constexpr std::array<const char*, 2> kOutputFiles{"/stdout", "/stderr"};
 constexpr std::int64_t kKeptOutputBytes = 128U << 10U;
 // The suffix of the folder next to a sandbox that holds what the container has written to its
 // image's file system.
-constexpr const char* kOverImage = ".root";
+constexpr const char* kWritableLayerSuffix = ".root";
 // Only sandboxes of at least this size are emptied. Emptying a smaller sandbox would destroy
 // results and free almost no space.
 constexpr std::int64_t kEmptiedBytesMin = 1U << 20U;
@@ -38,7 +38,7 @@ struct EndedSandbox {
   std::string path;
   // True for the sandbox of a task group's executor. Only the volumes that the group's tasks share
   // are then measured and removed.
-  bool of_group = false;
+  bool is_group = false;
   std::int64_t size = 0;
 };
 
@@ -68,21 +68,21 @@ bool is_group_sandbox(const std::string& run) {
 std::vector<EndedSandbox> ended_sandboxes(const std::string& work) {
   std::vector<EndedSandbox> ended;
   const auto add = [&](const std::string& path) {
-    const bool is_sandbox = !path.ends_with(kOverImage) && has_file_type(path, S_IFDIR);
+    const bool is_sandbox = !path.ends_with(kWritableLayerSuffix) && has_file_type(path, S_IFDIR);
     if (is_sandbox) ended.push_back({work, path});
     return is_sandbox;
   };
   const auto add_executor = [&](const std::string& executor) {
     for_each_entry(executor + "/runs", [&](const std::string& run) {
       if (!add(run) || !is_group_sandbox(run)) return;
-      ended.back().of_group = true;
+      ended.back().is_group = true;
       for_each_entry(run + "/" + kMemberSandboxes, add);
     });
   };
   for_each_entry(work + "/" + kStandaloneSandboxes, add_executor);
   for_each_executor_folder(work, add_executor);
   const std::scoped_lock no_launch(launches_mutex());
-  const auto running = TaskFolder::needs(work, TaskFolder::Tasks::Running);
+  const auto running = TaskFolder::needed_sandboxes(work, TaskFolder::Tasks::Running);
   if (!running) return {};
   std::erase_if(ended, [&](const EndedSandbox& sandbox) {
     if (running->has(sandbox.path)) return true;
@@ -110,11 +110,11 @@ std::int64_t size_of_sandbox(const EndedSandbox& sandbox, bool in_inodes) {
                  size += in_inodes ? 1 : about.st_blocks * S_BLKSIZE;
                }});
   };
-  if (sandbox.of_group) {
+  if (sandbox.is_group) {
     for_each_shared_volume(sandbox.path, count);
   } else {
     count(sandbox.path);
-    count(sandbox.path + kOverImage);
+    count(sandbox.path + kWritableLayerSuffix);
   }
   return size;
 }
@@ -123,7 +123,7 @@ std::int64_t size_of_sandbox(const EndedSandbox& sandbox, bool in_inodes) {
 // tasks, so this function checks again that no task of the group is running.
 void empty_group(const EndedSandbox& group) {
   const std::scoped_lock no_launch(launches_mutex());
-  const auto running = TaskFolder::needs(group.work, TaskFolder::Tasks::Running);
+  const auto running = TaskFolder::needed_sandboxes(group.work, TaskFolder::Tasks::Running);
   if (!running || running->has(group.path)) return;
   for_each_shared_volume(group.path, [](const std::string& volume) { remove_tree(volume); });
 }
@@ -145,12 +145,12 @@ void empty_sandbox(const std::string& sandbox) {
       shorten(times.get(), kKeptOutputBytes);
   }
   remove_tree(sandbox, [&](const struct stat& about) { return kept.contains(about.st_ino); });
-  remove_tree(sandbox + kOverImage);
+  remove_tree(sandbox + kWritableLayerSuffix);
 }
 
 }  // namespace
 
-std::shared_lock<std::shared_mutex> keep_new_sandboxes() {
+std::shared_lock<std::shared_mutex> protect_new_sandboxes() {
   return std::shared_lock(launches_mutex());
 }
 
@@ -175,7 +175,7 @@ std::vector<std::string> empty_ended_sandboxes(const std::vector<std::string>& w
     // Some file systems count freed blocks as free only after a sync.
     if (!emptied.empty() && lacks_room()) syncfs(disk.get());
     if (!lacks_room()) break;
-    if (sandbox.of_group) {
+    if (sandbox.is_group) {
       empty_group(sandbox);
     } else {
       empty_sandbox(sandbox.path);

@@ -12,7 +12,7 @@ namespace meseta {
 // Returns a lock that protects new sandboxes from being emptied. A launch holds it from before it
 // creates the sandbox until the task has a TaskFolder, because during that time the sandbox looks
 // as if its task had ended.
-[[nodiscard]] std::shared_lock<std::shared_mutex> keep_new_sandboxes();
+[[nodiscard]] std::shared_lock<std::shared_mutex> protect_new_sandboxes();
 
 // Empties the sandboxes of ended tasks, the largest first, until the disk is not full any more.
 // Small sandboxes are kept. The ends of `stdout` and `stderr` are also kept, because they show why

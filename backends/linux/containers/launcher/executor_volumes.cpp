@@ -56,7 +56,7 @@ ExecutorVolumes::ExecutorVolumes(const TaskFolder& executor)
       plan_(folder_.plan()),
       sandbox_(open(executor.sandbox().c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)) {}
 
-Result<void> ExecutorVolumes::add_those_of(const TaskInfo& task) {
+Result<void> ExecutorVolumes::add_task_volumes(const TaskInfo& task) {
   if (std::count(plan_.modules.begin(), plan_.modules.end(), task_.containerizer()) > 0) {
     return refuse("a module cannot provide persistent volumes");
   }
@@ -66,7 +66,7 @@ Result<void> ExecutorVolumes::add_those_of(const TaskInfo& task) {
     auto place = place_of_volume(volume, task_.work());
     TRY(place);
     if (std::count(plan_.volumes.begin(), plan_.volumes.end(), *place) > 0) continue;
-    TRY(check_passing_place(*place, wants));
+    TRY(check_hot_mountable(*place, wants));
     TRY(add(*place));
     if (wants.confined && !wants.image.empty()) TRY(hide_volume(*place, wants, std::nullopt));
   }
@@ -85,7 +85,7 @@ Result<void> ExecutorVolumes::add(PlannedVolume volume) {
            (other.folder == volume.folder || other.target == volume.target);
   }));
   for (const PlannedVolume& other : plan_.volumes) {
-    if (!path_holds(volume.target, other.target)) continue;
+    if (!path_contains(volume.target, other.target)) continue;
     return refuse(volume.error("container_path: the executor already has volume '" + other.id +
                                "' at this path, in mode " + (other.read_only ? "RO" : "RW")));
   }
@@ -116,7 +116,7 @@ Result<void> ExecutorVolumes::add(PlannedVolume volume) {
 
 Descriptor ExecutorVolumes::find_process() const {
   if (plan_.docker.socket.empty()) {
-    if (!folder_.attended()) return Descriptor();
+    if (!folder_.has_live_init()) return Descriptor();
     const std::string pid = std::to_string(folder_.pid().value_or(0));
     const std::string children =
         read_file("/proc/" + pid + "/task/" + pid + "/children").value_or("");
@@ -143,7 +143,7 @@ Result<void> ExecutorVolumes::mount_inside(const PlannedVolume& volume) const {
   if (process.get() < 0) return failed(ESRCH);
   const Descriptor source(init::open_volume(volume));
   const Descriptor tree(init::copy_tree(
-      source.get(), "", init::kHarmless | (volume.read_only ? MOUNT_ATTR_RDONLY : 0)));
+      source.get(), "", init::kNoSuidNoDev | (volume.read_only ? MOUNT_ATTR_RDONLY : 0)));
   struct stat point {};
   if (tree.get() < 0 ||
       fstatat(sandbox_.get(), volume.target.c_str(), &point, AT_SYMLINK_NOFOLLOW) != 0) {
@@ -165,13 +165,14 @@ Result<void> ExecutorVolumes::keep_only(const std::vector<PersistentVolume>& kep
   });
 }
 
-// Removes the volumes for which `goes` returns true, and those whose last change was interrupted. A
-// volume is unmounted by deleting its mount point on the host, which makes the kernel detach what
-// other namespaces have mounted there.
-Result<void> ExecutorVolumes::remove_if(const std::function<bool(const PlannedVolume&)>& goes) {
+// Removes the volumes for which `should_remove` returns true, and those whose last change was
+// interrupted. A volume is unmounted by deleting its mount point on the host, which makes the
+// kernel detach what other namespaces have mounted there.
+Result<void> ExecutorVolumes::remove_if(
+    const std::function<bool(const PlannedVolume&)>& should_remove) {
   for (auto volume = plan_.volumes.begin(); volume != plan_.volumes.end();) {
     const bool was_there = volume->state != VolumeState::Changing;
-    if (was_there && !goes(*volume)) {
+    if (was_there && !should_remove(*volume)) {
       ++volume;
       continue;
     }

@@ -24,7 +24,7 @@ class ExecutorVolumes {
 
   // Makes the persistent volumes of `task` available to the executor. If an error is returned, the
   // task must not be delivered to the executor.
-  [[nodiscard]] Result<void> add_those_of(const TaskInfo& task);
+  [[nodiscard]] Result<void> add_task_volumes(const TaskInfo& task);
   // Removes all persistent volumes except `kept` from the executor. If an error is returned, the
   // executor may still have access to one of the other volumes.
   [[nodiscard]] Result<void> keep_only(const std::vector<PersistentVolume>& kept);
@@ -32,7 +32,8 @@ class ExecutorVolumes {
  private:
   [[nodiscard]] Result<void> add(PlannedVolume volume);
   [[nodiscard]] Result<void> mount_inside(const PlannedVolume& volume) const;
-  [[nodiscard]] Result<void> remove_if(const std::function<bool(const PlannedVolume&)>& goes);
+  [[nodiscard]] Result<void> remove_if(
+      const std::function<bool(const PlannedVolume&)>& should_remove);
   // Returns a pidfd for a process in the executor's container, or a negative descriptor if none is
   // found.
   [[nodiscard]] Descriptor find_process() const;

@@ -7,8 +7,8 @@
 
 namespace meseta {
 
-Result<GroupTerms> GroupTerms::of(const TaskInfo& task, const ContainerConfig& container) {
-  GroupTerms terms;
+Result<GroupOptions> GroupOptions::of(const TaskInfo& task, const ContainerConfig& container) {
+  GroupOptions terms;
   for (const auto& [key, value] : container.labels) {
     const bool orders = key == api::kAfterLabel || key == api::kAfterStartLabel;
     if (!orders && key != api::kSharedSandboxLabel && key != api::kRestartLabel) continue;
@@ -16,7 +16,7 @@ Result<GroupTerms> GroupTerms::of(const TaskInfo& task, const ContainerConfig& c
     if (!orders && value == "false") continue;
     if (!task.group || container.parent.empty())
       return refuse(label + "allowed only for tasks in a group that uses the default executor");
-    if (container.wants.type == api::Container::Type::Docker)
+    if (container.spec.type == api::Container::Type::Docker)
       return refuse(label + "expected a container of the type MESOS, not DOCKER");
     if (!orders) {
       if (value != "true") return refuse(label + "expected true or false");

@@ -1,4 +1,4 @@
-// GroupTerms are the options that a task of a task group sets with labels (api/group_labels.hpp),
+// GroupOptions are the options that a task of a task group sets with labels (api/group_labels.hpp),
 // such as its start order.
 #pragma once
 
@@ -8,7 +8,7 @@
 
 namespace meseta {
 
-struct GroupTerms {
+struct GroupOptions {
   // The name of the task that this task waits for, or empty if it does not wait.
   std::string after;
   // If true, the task in `after` only has to start. Otherwise it has to finish successfully.
@@ -16,8 +16,8 @@ struct GroupTerms {
   bool shares_sandbox = false;
   bool restarts = false;
 
-  [[nodiscard]] static Result<GroupTerms> of(const TaskInfo& task,
-                                             const ContainerConfig& container);
+  [[nodiscard]] static Result<GroupOptions> of(const TaskInfo& task,
+                                               const ContainerConfig& container);
 };
 
 }  // namespace meseta

@@ -36,11 +36,11 @@ class HostLauncher : public Launcher {
   // returns, it removes the tasks that should have ended with the previous agent process. Without
   // `access`, the agent cannot run executors. Returns an error if another process has an agent in
   // that folder.
-  [[nodiscard]] virtual Result<void> join(NodeId agent, std::string work,
-                                          std::optional<Access> access) = 0;
+  [[nodiscard]] virtual Result<void> add_agent(NodeId agent, std::string work,
+                                               std::optional<Access> access) = 0;
   // Unregisters an agent whose process is ending, and stops its tasks that are not checkpointed.
   // Nothing is reported to the agent afterwards.
-  virtual void leave(NodeId agent) = 0;
+  virtual void remove_agent(NodeId agent) = 0;
 
   // Returns the id of the container in which a custom executor runs, or an empty string if the
   // executor does not run here.
@@ -120,7 +120,7 @@ class HostLauncher : public Launcher {
     std::function<bool(NodeId, const TaskId&)> started;
     std::function<bool(NodeId, const TaskEnded&)> ended;
   };
-  virtual void listen(const Listener& /*listener*/) {}
+  virtual void add_listener(const Listener& /*listener*/) {}
 
   // A function that frees disk space. A launch that finds the disk full calls it once, and
   // continues when `done` is called.

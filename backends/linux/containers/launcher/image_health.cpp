@@ -41,15 +41,15 @@ ImageHealth::ImageHealth(const std::vector<std::string>& words,
   command_.assign(words.begin() + kHealthNumbers, words.end());
   interval_ = span(0, seconds(30));
   timeout_ = span(1, seconds(30));
-  counts_from_ = now + std::max(interval_, nanoseconds(number(2, 0)));
+  start_period_end_ = now + std::max(interval_, nanoseconds(number(2, 0)));
   start_interval_ = std::min(interval_, span(3, seconds(5)));
   retries_ = number(4, 3);
   next_run_ = now + std::min(start_interval_, kFirstImageCheck);
 }
 
-std::optional<bool> ImageHealth::hear(bool has_passed, Time now) {
-  const bool counts = !has_passed && (!is_starting_ || now >= counts_from_);
-  if (counts) counts_from_ = now + interval_;
+std::optional<bool> ImageHealth::record_result(bool has_passed, Time now) {
+  const bool counts = !has_passed && (!is_starting_ || now >= start_period_end_);
+  if (counts) start_period_end_ = now + interval_;
   failures_ = has_passed ? 0 : failures_ + (counts ? 1 : 0);
   is_starting_ = is_starting_ && !has_passed && failures_ < retries_;
   next_run_ = now + (is_starting_ ? start_interval_ : interval_);

@@ -37,7 +37,7 @@ class ImageHealth {
   // Records the result of one run of the check. Returns whether the container is healthy, or
   // nullopt if there is nothing to report. A container that stays unhealthy is reported again only
   // rarely, because it may run for months.
-  [[nodiscard]] std::optional<bool> hear(bool has_passed, Time now);
+  [[nodiscard]] std::optional<bool> record_result(bool has_passed, Time now);
 
  private:
   std::vector<std::string> command_;
@@ -45,7 +45,8 @@ class ImageHealth {
   Duration timeout_;
   Duration start_interval_;
   std::int64_t retries_;
-  Time counts_from_;  // While the container is starting, a failure before this time does not count.
+  Time start_period_end_;  // While the container is starting, a failure before this time does not
+                           // count.
   Time next_run_;
   std::int64_t failures_ = 0;
   bool is_starting_ = true;

@@ -82,7 +82,7 @@ Result<void> NamedContainer::send_signal(int signal) const {
     if (!plan.docker.socket.empty())
       return refuse("A Docker container can only receive SIGTERM and SIGKILL");
     receiver = oldest_child(init);
-    if (kept || (kind != Kind::Nested && (plan.namespaces & CLONE_NEWPID) != 0))
+    if (outlives_agent || (kind != Kind::Nested && (plan.namespaces & CLONE_NEWPID) != 0))
       receiver = oldest_child(receiver);
   }
   if (receiver > 0) ::kill(receiver, signal);

@@ -40,7 +40,7 @@ struct NamedContainer {
   bool session = false;
   // True for a nested container that outlives the agent. `init` is then the pid of its keeper
   // process (init/nested_keeper.hpp).
-  bool kept = false;
+  bool outlives_agent = false;
   bool killed = false;
   // The pid of the container's meseta-init, or 0 if the container has not started or has ended.
   int init = 0;
@@ -61,7 +61,7 @@ struct NamedContainer {
   std::function<void()> input_ended;
   struct Waiter {
     std::function<bool()> has_left;
-    std::function<void(const TaskEnded&)> tell;
+    std::function<void(const TaskEnded&)> notify;
   };
   std::vector<Waiter> waiters;  // The clients that wait for the container's end.
 

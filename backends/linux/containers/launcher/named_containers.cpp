@@ -18,7 +18,7 @@ namespace {
 
 // How long the meseta-init of a nested container may take to end after a kill. If it takes longer,
 // it is stuck, for example on output that no client reads, and gets SIGKILL.
-constexpr Duration kNestedPatience = seconds(5);
+constexpr Duration kNestedKillTimeout = seconds(5);
 
 // Returns the ids in the container's path that follow the task or standalone container that hosts
 // it. The result is empty if the container is not nested.
@@ -47,14 +47,15 @@ std::string role_of_nested(const NamedContainer& parent) {
 }
 
 bool outlives_agent(const NamedContainer& container) {
-  return container.kind == NamedContainer::Kind::Nested ? container.kept : container.run.checkpoint;
+  return container.kind == NamedContainer::Kind::Nested ? container.outlives_agent
+                                                        : container.run.checkpoint;
 }
 
 NestedFolder nested_folder_of(const NamedContainer& container) {
   return {container.host.folder, container.path};
 }
 
-void tell_launched(NamedContainer& container) {
+void notify_launched(NamedContainer& container) {
   if (container.launched) std::exchange(container.launched, nullptr)();
 }
 
@@ -75,8 +76,8 @@ NamedContainers::NamedContainers(Reactor& reactor, HostLauncher& launcher)
     finish(host.mapped(), end);
     return standalone;
   };
-  launcher_.listen(
-      {.started = [this](NodeId agent, const TaskId& task) { return started(agent, task); },
+  launcher_.add_listener(
+      {.started = [this](NodeId agent, const TaskId& task) { return on_started(agent, task); },
        .ended = ended});
 }
 
@@ -142,7 +143,7 @@ NamedContainers::Container NamedContainers::launch_standalone(NodeId agent,
   return container;
 }
 
-bool NamedContainers::started(NodeId agent, const TaskId& task) {
+bool NamedContainers::on_started(NodeId agent, const TaskId& task) {
   const auto found = hosts_.find({agent, task});
   const bool standalone =
       found != hosts_.end() && found->second->kind == NamedContainer::Kind::Standalone;
@@ -155,7 +156,7 @@ bool NamedContainers::started(NodeId agent, const TaskId& task) {
     if (facts) container = find(container_path_of(*facts));
     if (container) recover_nested(*container);
   }
-  if (standalone) tell_launched(*container);
+  if (standalone) notify_launched(*container);
   return standalone;
 }
 
@@ -172,10 +173,10 @@ void NamedContainers::recover_nested(const NamedContainer& parent) {
                                      .host = parent.host,
                                      .user = user.empty() ? parent.user : user,
                                      .other_user = !user.empty(),
-                                     .kept = true});
+                                     .outlives_agent = true});
     recover_nested(*container);
     const InitFolder files(folder.path());
-    container->init = files.attended() ? files.pid().value_or(0) : 0;
+    container->init = files.has_live_init() ? files.pid().value_or(0) : 0;
     if (container->init == 0) {
       finish_recovered(container);
       continue;
@@ -211,16 +212,17 @@ NamedContainers::Container NamedContainers::launch_nested(const NamedContainer& 
                              .user = wanted.user.empty() ? parent.user : wanted.user.str(),
                              .other_user = parent.other_user || !wanted.user.empty(),
                              .session = call.type == api::AgentCall::Type::LaunchSession});
-  container->kept = !container->session && outlives_agent(parent);
-  const NestedStart start{
-      .parent = parent.host,
-      .ids = nested_ids(*container),
-      .command = api::command_of(wanted).value_or(api::Command()),
-      .user = container->other_user ? container->user : "",
-      .terminal = api::container_of(wanted).terminal,
-      .session = container->session,
-      .role = role_of_nested(parent),
-      .folder = container->kept ? std::optional(nested_folder_of(*container)) : std::nullopt};
+  container->outlives_agent = !container->session && outlives_agent(parent);
+  const NestedStart start{.parent = parent.host,
+                          .ids = nested_ids(*container),
+                          .command = api::command_of(wanted).value_or(api::Command()),
+                          .user = container->other_user ? container->user : "",
+                          .terminal = api::container_of(wanted).terminal,
+                          .session = container->session,
+                          .role = role_of_nested(parent),
+                          .folder = container->outlives_agent
+                                        ? std::optional(nested_folder_of(*container))
+                                        : std::nullopt};
   const auto process = std::make_shared<Result<NestedStart::Process>>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General, [start, process] { start.run().swap(*process); },
@@ -232,7 +234,7 @@ NamedContainers::Container NamedContainers::launch_nested(const NamedContainer& 
         }
         adopt_nested(reactor_, std::move(**process), *container);
         if (container->killed) kill(container);
-        tell_launched(*container);
+        notify_launched(*container);
         watch_nested(container);
       });
   return container;
@@ -259,7 +261,7 @@ void NamedContainers::kill(const Container& container) {
   }
   if (container->init == 0) return;
   ::kill(container->init, SIGQUIT);
-  reactor_.after(kNestedPatience, [container] {
+  reactor_.after(kNestedKillTimeout, [container] {
     if (container->init != 0) ::kill(container->init, SIGKILL);
   });
 }
@@ -280,9 +282,9 @@ void NamedContainers::finish(const Container& container, const TaskEnded& end) {
     all_.erase(ended_.front()->path);
     ended_.pop_front();
   }
-  tell_launched(*container);
+  notify_launched(*container);
   if (container->input_ended) std::exchange(container->input_ended, nullptr)();
-  for (const auto& waiter : std::exchange(container->waiters, {})) waiter.tell(end);
+  for (const auto& waiter : std::exchange(container->waiters, {})) waiter.notify(end);
 }
 
 void NamedContainers::remove(const Container& container, std::function<void()> removed) {
@@ -291,7 +293,7 @@ void NamedContainers::remove(const Container& container, std::function<void()> r
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
       [sandbox = container->host.sandbox, ids = nested_ids(*container),
-       folder = nested_folder_of(*container), kept = container->kept] {
+       folder = nested_folder_of(*container), kept = container->outlives_agent] {
         if (kept) folder.remove();
         if (!ids.empty()) return remove_nested_output(sandbox, ids);
         if (!sandbox.empty()) remove_tree(sandbox);

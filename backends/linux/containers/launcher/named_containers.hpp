@@ -63,7 +63,7 @@ class NamedContainers {
   // Takes over the containers that an earlier agent process has nested in `parent`.
   void recover_nested(const NamedContainer& parent);
   void finish_recovered(const Container& container);
-  bool started(NodeId agent, const TaskId& task);
+  bool on_started(NodeId agent, const TaskId& task);
   void finish(const Container& container, const TaskEnded& end);
 
   Reactor& reactor_;

@@ -28,9 +28,9 @@ Descriptor open_real_folder(int at, const std::string& name) {
 Descriptor enter_own_folder(const Descriptor& at, const std::string& name) {
   struct stat above {};
   if (at.get() < 0 || fstat(at.get(), &above) != 0) return Descriptor();
-  const bool made = mkdirat(at.get(), name.c_str(), 0755) == 0;
+  const bool created = mkdirat(at.get(), name.c_str(), 0755) == 0;
   Descriptor folder = open_real_folder(at.get(), name);
-  if (made) static_cast<void>(fchown(folder.get(), above.st_uid, above.st_gid));
+  if (created) static_cast<void>(fchown(folder.get(), above.st_uid, above.st_gid));
   return folder;
 }
 
@@ -71,27 +71,29 @@ Result<NestedStart::Process> NestedStart::run() const {
   TRY(owner);
   std::vector<std::string> variables = command.environment;
   TRY(SecretReader(parent.secret_resolver.get(), role).add_variables(command.secrets, variables));
-  Process ours;
-  Process its;
+  Process agent_ends;
+  Process child_ends;
   if (session) {
-    TRY(make_nested_pipe(ours.output, its.output));
-    TRY(make_nested_pipe(ours.errors, its.errors));
+    TRY(make_nested_pipe(agent_ends.output, child_ends.output));
+    TRY(make_nested_pipe(agent_ends.errors, child_ends.errors));
   } else {
     // Remove the output of an earlier container that had this id.
     remove_nested_output(parent.sandbox, ids);
-    TRY(make_nested_output(parent.sandbox, ids, its));
+    TRY(make_nested_output(parent.sandbox, ids, child_ends));
   }
   if (folder) TRY(folder->make(user));
   const auto make_input = [&](const char* name, Descriptor& reader, Descriptor& writer) {
     return folder ? make_named_pipe(folder->path() + name, reader, writer)
                   : make_nested_pipe(reader, writer);
   };
-  if (session || terminal) TRY(make_input(init_protocol::kInputFile, its.input, ours.input));
-  if (terminal) TRY(make_input(init_protocol::kWindowFile, its.window, ours.window));
+  if (session || terminal)
+    TRY(make_input(init_protocol::kInputFile, child_ends.input, agent_ends.input));
+  if (terminal) TRY(make_input(init_protocol::kWindowFile, child_ends.window, agent_ends.window));
   Spawn spawn;
   // The four files become the descriptors 0 to 3, where 3 is init_protocol::kWindowPipe.
   int number = STDIN_FILENO;
-  for (const Descriptor* const file : {&its.input, &its.output, &its.errors, &its.window}) {
+  for (const Descriptor* const file :
+       {&child_ends.input, &child_ends.output, &child_ends.errors, &child_ends.window}) {
     if (file->get() >= 0) {
       posix_spawn_file_actions_adddup2(spawn.actions(), file->get(), number++);
     } else {
@@ -109,8 +111,8 @@ Result<NestedStart::Process> NestedStart::run() const {
   arguments.insert(arguments.end(), command.argv.begin(), command.argv.end());
   const Result<int> pid = spawn.run(std::move(arguments), wrapped_variables(variables));
   TRY(pid);
-  ours.pid = *pid;
-  return ours;
+  agent_ends.pid = *pid;
+  return agent_ends;
 }
 
 void remove_nested_output(const std::string& sandbox, const std::vector<std::string>& ids) {

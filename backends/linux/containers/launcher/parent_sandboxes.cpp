@@ -8,7 +8,7 @@
 
 namespace meseta {
 
-std::string ParentSandboxes::enter(const RunTask& run, const SandboxPlace& place) {
+std::string ParentSandboxes::add_task(const RunTask& run, const SandboxLocation& place) {
   if (!run.task->command || !run.task->executor) return {};
   std::string path = new_sandbox_path(place);
   const std::string_view runs = std::string_view(path).substr(0, path.rfind('/') + 1);
@@ -29,20 +29,20 @@ std::string ParentSandboxes::enter(const RunTask& run, const SandboxPlace& place
 
 Result<void> ParentSandboxes::claim(const TaskId& task, MemberPaths paths) {
   if (paths.empty()) return {};
-  Entry& its = all_.at(task);
+  Entry& entry = all_.at(task);
   for (const auto& [id, other] : all_) {
     if (paths.volumes.empty() && other.paths.volumes.empty()) continue;
-    if (other.path == its.path) TRY(paths.check_beside(other.paths, id.name.str()));
+    if (other.path == entry.path) TRY(paths.check_against(other.paths, id.name.str()));
   }
-  if (its.earlier) TRY(paths.check_after(*its.earlier));
+  if (entry.earlier) TRY(paths.check_against_ended(*entry.earlier));
   if (!paths.volumes.empty()) {
-    if (!its.earlier) its.earlier = std::make_shared<MemberPaths>();
-    its.earlier->add_volumes_of(paths);
+    if (!entry.earlier) entry.earlier = std::make_shared<MemberPaths>();
+    entry.earlier->add_volumes_of(paths);
     for (auto& [id, other] : all_) {
-      if (other.path == its.path) other.earlier = its.earlier;
+      if (other.path == entry.path) other.earlier = entry.earlier;
     }
   }
-  its.paths = std::move(paths);
+  entry.paths = std::move(paths);
   return {};
 }
 
@@ -52,14 +52,14 @@ void ParentSandboxes::recover(const TaskId& task, const std::string& path, Membe
                                   [&](const auto& entry) { return entry.second.path == path; });
   all_.insert_or_assign(task, Entry{path, true, std::move(paths),
                                     other != all_.end() ? other->second.secrets : nullptr,
-                                    std::make_shared<MemberPaths>(MemberPaths::noted_in(path))});
+                                    std::make_shared<MemberPaths>(MemberPaths::recorded_in(path))});
 }
 
-void ParentSandboxes::ended(const TaskId& task) {
-  const auto its = all_.find(task);
-  if (its == all_.end()) return;
-  its->second.paths = {};
-  if (!its->second.outlives) all_.erase(its);
+void ParentSandboxes::on_ended(const TaskId& task) {
+  const auto entry = all_.find(task);
+  if (entry == all_.end()) return;
+  entry->second.paths = {};
+  if (!entry->second.outlives_agent) all_.erase(entry);
 }
 
 }  // namespace meseta

@@ -27,25 +27,25 @@ class ParentSandboxes {
  public:
   // Registers a task, and returns the path of its executor's sandbox, which may not exist yet.
   // Returns an empty string if the task is not in a task group.
-  [[nodiscard]] std::string enter(const RunTask& run, const SandboxPlace& place);
-  // Reserves `paths` in the executor's sandbox for `task`, after enter(). Returns an error if they
-  // conflict with the paths of another task of the same executor.
+  [[nodiscard]] std::string add_task(const RunTask& run, const SandboxLocation& place);
+  // Reserves `paths` in the executor's sandbox for `task`, after add_task(). Returns an error if
+  // they conflict with the paths of another task of the same executor.
   [[nodiscard]] Result<void> claim(const TaskId& task, MemberPaths paths);
   // Registers a task that an earlier agent process has launched. `path` is the executor's sandbox
-  // that enter() returned at that time.
+  // that add_task() returned at that time.
   void recover(const TaskId& task, const std::string& path, MemberPaths paths = {});
-  // Returns the slot for the secrets of the task's executor, after enter() or recover(). Later
+  // Returns the slot for the secrets of the task's executor, after add_task() or recover(). Later
   // tasks of the executor get the object that its first task has stored here.
   [[nodiscard]] std::shared_ptr<ExecutorSecrets>& secrets(const TaskId& task) {
     return all_.at(task).secrets;
   }
-  void ended(const TaskId& task);
-  void reaped(const TaskId& task) { all_.erase(task); }
+  void on_ended(const TaskId& task);
+  void on_reaped(const TaskId& task) { all_.erase(task); }
 
  private:
   struct Entry {
     std::string path;
-    bool outlives = false;
+    bool outlives_agent = false;
     MemberPaths paths;
     std::shared_ptr<ExecutorSecrets> secrets;
     // The volumes that the tasks of this executor have had so far.

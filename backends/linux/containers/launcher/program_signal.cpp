@@ -35,9 +35,9 @@ std::string proc_value(const std::string& status, const std::string& key) {
   return line.substr(line.rfind('\t') + 1);
 }
 
-enum class Reception : std::uint8_t { Handles, Ignores, Unprepared };
+enum class Disposition : std::uint8_t { Handles, Ignores, Unprepared };
 
-Reception reception_of(int pid, int signal) {
+Disposition disposition_of(int pid, int signal) {
   const std::string status = proc_text(pid, "status");
   const auto has = [&](const char* set) {
     return (std::strtoull(proc_value(status, set).c_str(), nullptr, 16) >> (signal - 1) & 1U) != 0;
@@ -45,17 +45,17 @@ Reception reception_of(int pid, int signal) {
   const std::string line = proc_text(pid, "cmdline");
   const std::string path = line.substr(0, line.find('\0'));
   const std::string name = path.substr(path.rfind('/') + 1);
-  if (name == "meseta-init" || name == "docker-init") return Reception::Unprepared;
+  if (name == "meseta-init" || name == "docker-init") return Disposition::Unprepared;
   if (name == "sh" || name == "ash" || name == "dash" || name == "bash") {
     // Only a trap counts for a shell. It catches SIGINT even without a trap, and blocks all signals
     // while it forks.
-    return has("SigCgt") && signal != SIGINT ? Reception::Handles : Reception::Unprepared;
+    return has("SigCgt") && signal != SIGINT ? Disposition::Handles : Disposition::Unprepared;
   }
   // A program may ignore the signal temporarily while it reloads.
-  if (has("SigIgn")) return Reception::Ignores;
+  if (has("SigIgn")) return Disposition::Ignores;
   // While a process is in sigwait(3), the signals that it waits for are not shown as blocked.
   const bool waits = proc_text(pid, "wchan").find("sigtimedwait") != std::string::npos;
-  return has("SigCgt") || has("SigBlk") || waits ? Reception::Handles : Reception::Unprepared;
+  return has("SigCgt") || has("SigBlk") || waits ? Disposition::Handles : Disposition::Unprepared;
 }
 
 Result<std::vector<int>> find_receivers(const HostLauncher::StartedContainer& container,
@@ -81,9 +81,9 @@ Result<std::vector<int>> find_receivers(const HostLauncher::StartedContainer& co
   while (!unseen.empty()) {
     const int pid = unseen.back();
     unseen.pop_back();
-    const Reception reception = reception_of(pid, signal);
-    if (reception == Reception::Handles) receivers.push_back(pid);
-    if (reception == Reception::Unprepared) descend(pid);
+    const Disposition reception = disposition_of(pid, signal);
+    if (reception == Disposition::Handles) receivers.push_back(pid);
+    if (reception == Disposition::Unprepared) descend(pid);
   }
   return receivers;
 }
@@ -125,7 +125,7 @@ Result<std::vector<int>> signal_program(const HostLauncher::StartedContainer& co
       "the agent is not permitted to send the signal, and `kill` failed inside the container");
 }
 
-bool is_at_work(int pid) {
+bool is_busy(int pid) {
   const std::string state = proc_value(proc_text(pid, "status"), "State");
   return state.starts_with('R') || state.starts_with('D');
 }

@@ -21,6 +21,6 @@ namespace meseta {
     const HostLauncher::StartedContainer& container, int signal);
 
 // Returns true if the process `pid` is running, or is waiting for a CPU or a disk.
-[[nodiscard]] bool is_at_work(int pid);
+[[nodiscard]] bool is_busy(int pid);
 
 }  // namespace meseta

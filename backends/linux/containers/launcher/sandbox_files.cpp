@@ -29,7 +29,7 @@ Descriptor open_real_sandbox(const std::string& sandbox) {
   return Descriptor(openat(members.get(), container_name(sandbox).c_str(), kFlags));
 }
 
-bool write_draft(int folder, const std::string& name, const std::string& text) {
+bool write_temporary(int folder, const std::string& name, const std::string& text) {
   struct stat sandbox {};
   const Descriptor file(
       openat(folder, name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
@@ -51,7 +51,7 @@ Result<void> write_sandbox_file(const std::string& sandbox, const std::string& n
   const std::string draft = ".meseta-" + new_secret();
   const Descriptor folder = open_real_sandbox(sandbox);
   if (folder.get() < 0) return refuse(file + "cannot open the sandbox: " + strerror(errno));
-  if (write_draft(folder.get(), draft, text) &&
+  if (write_temporary(folder.get(), draft, text) &&
       renameat(folder.get(), draft.c_str(), folder.get(), name.c_str()) == 0) {
     return {};
   }
@@ -60,7 +60,7 @@ Result<void> write_sandbox_file(const std::string& sandbox, const std::string& n
   return refuse(file + why);
 }
 
-Result<void> take_sandbox_files(const std::string& sandbox, api::Command& command) {
+Result<void> extract_sandbox_files(const std::string& sandbox, api::Command& command) {
   const auto is_file = [](const auto& variable) {
     return variable.first.starts_with(api::kFileVariable) &&
            variable.second.kind == api::Secret::Kind::Value;

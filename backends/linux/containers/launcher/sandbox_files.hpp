@@ -17,7 +17,7 @@ namespace meseta {
 
 // Writes the files that are passed as special variables of `command` into `sandbox`, and removes
 // these variables from the command.
-[[nodiscard]] Result<void> take_sandbox_files(const std::string& sandbox, api::Command& command);
+[[nodiscard]] Result<void> extract_sandbox_files(const std::string& sandbox, api::Command& command);
 
 // Makes the new sandbox of a task without a group readable for all users in the container, where
 // the sandbox is mounted. The parent folder is closed instead, to keep out the other users of the

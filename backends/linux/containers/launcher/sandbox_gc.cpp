@@ -30,9 +30,9 @@ bool older(const fs::path& folder, fs::file_time_type than) {
   return !error && changed < than;
 }
 
-struct Look {
+struct Scan {
   fs::file_time_type oldest;
-  const TaskFolder::Needs& needed;
+  const TaskFolder::NeededSandboxes& needed;
   const std::atomic<bool>& stopped;
   SandboxGc::Run& counts;
 };
@@ -40,7 +40,7 @@ struct Look {
 // Removes the old, unneeded sandboxes in the folder `runs`. Next to a sandbox `RUN` are the folder
 // `RUN.root`, with what the container has written to its image's file system, and the files with
 // the timestamps of its output. The timestamp files are kept as long as the sandbox.
-void remove_runs(const fs::path& runs, const Look& look) {
+void remove_runs(const fs::path& runs, const Scan& look) {
   for_each_entry(runs, [&](const fs::path& run) {
     std::error_code error;
     if (look.stopped || fs::is_symlink(run, error)) return;  // Skip the link `latest`.
@@ -58,7 +58,7 @@ void remove_runs(const fs::path& runs, const Look& look) {
   });
 }
 
-void remove_executors(const fs::path& all, const Look& look) {
+void remove_executors(const fs::path& all, const Scan& look) {
   std::error_code error;
   for_each_entry(all, [&](const fs::path& executor) {
     const fs::path runs = executor / "runs";
@@ -73,7 +73,7 @@ void remove_executors(const fs::path& all, const Look& look) {
 }
 
 // Removes the old sandboxes of a task group's tasks from executor sandboxes that are still needed.
-void remove_members(const Look& look) {
+void remove_members(const Scan& look) {
   for (const std::string& executor : look.needed.groups) {
     remove_runs(fs::path(executor) / kMemberSandboxes, look);
     remove_dead_links(executor);
@@ -100,12 +100,12 @@ SandboxGc::Run SandboxGc::remove(const std::string& work, Duration age_max,
   // run is not in `needed`, so only the age of its sandbox protects it.
   const fs::file_time_type oldest =
       fs::file_time_type::clock::now() - std::chrono::nanoseconds(run.age_max.ns);
-  const auto needed = TaskFolder::needs(work);
+  const auto needed = TaskFolder::needed_sandboxes(work);
   if (!needed) {
     run.failure = needed.error().message;
     return run;
   }
-  const Look look{oldest, *needed, stopped, run};
+  const Scan look{oldest, *needed, stopped, run};
   remove_members(look);
   remove_executors(fs::path(work) / kStandaloneSandboxes, look);
   std::error_code error;
@@ -135,17 +135,17 @@ SandboxGc::Run SandboxGc::collect(const std::vector<Folders>& agents, const Opti
   Run all;
   std::vector<std::string> full;
   for (const auto& [work, kept] : agents) {
-    keep_disk_free(kept, kept_free_milli(options.headroom_milli), stopped);
-    const DiskRoom room = DiskRoom::of(work);
-    all.add(remove(work, age_max(options, room.full() ? 1 : room.used()), stopped));
-    if (room.full()) full.push_back(work);
+    free_disk_space(kept, kept_free_milli(options.headroom_milli), stopped);
+    const DiskRoom capacity = DiskRoom::of(work);
+    all.add(remove(work, age_max(options, capacity.full() ? 1 : capacity.used()), stopped));
+    if (capacity.full()) full.push_back(work);
   }
   all.emptied = empty_ended_sandboxes(full, stopped);
   return all;
 }
 
 void SandboxGc::schedule() {
-  reactor_.after(options_.pause, [this] { run([this] { schedule(); }); });
+  reactor_.after(options_.interval, [this] { run([this] { schedule(); }); });
 }
 
 void SandboxGc::run(std::function<void()> done) {

@@ -40,7 +40,7 @@ class SandboxGc {
     Duration delay = days(7);
     // The part of the disk to keep free, in thousandths (0 to 1,000).
     std::int64_t headroom_milli = 100;
-    Duration pause = minutes(1);  // The interval between two runs.
+    Duration interval = minutes(1);  // The interval between two runs.
   };
 
   // Run counts what one run of the collector did with the sandboxes that no task needs.
@@ -68,7 +68,7 @@ class SandboxGc {
 
   // Adds an agent whose tasks are below the folder `work`. `kept` names its image layers and fetch
   // caches.
-  void add(std::string work, KeptFiles kept) {
+  void add(std::string work, DownloadCaches kept) {
     agents_.push_back({std::move(work), std::move(kept)});
   }
 
@@ -90,7 +90,7 @@ class SandboxGc {
  private:
   struct Folders {
     std::string work;
-    KeptFiles kept;
+    DownloadCaches kept;
   };
 
   static Run collect(const std::vector<Folders>& agents, const Options& options,

@@ -79,7 +79,7 @@ std::optional<ServiceUnit> ServiceUnit::find(std::string_view cgroups) {
     if (name.ends_with(".scope")) found.reset();
     if (!name.ends_with(".service")) continue;
     const bool of_user = found && found->name.starts_with("user@");
-    found = {.name = std::string(name), .of_user = of_user};
+    found = {.name = std::string(name), .is_user_unit = of_user};
   }
   return found;
 }
@@ -91,7 +91,7 @@ std::string ServiceUnit::property(const std::string& key, const std::string& sys
   const Descriptor read_end(pipe[0]);
   Descriptor write_end(pipe[1]);
   std::vector<std::string> command{systemctl, "show", "--property=" + key, "--", name};
-  if (of_user) command.insert(command.begin() + 1, "--user");
+  if (is_user_unit) command.insert(command.begin() + 1, "--user");
   const pid_t pid = start(std::move(command), write_end.get());
   write_end = Descriptor();
   if (pid == 0) return {};
@@ -119,7 +119,7 @@ Result<void> ServiceUnit::start_scope(const std::string& scope, const std::strin
   // With `Before`, systemd stops the agent before the scope at a shutdown, so the agent cannot
   // start the scope again.
   const pid_t pid =
-      start({"systemd-run", of_user ? "--user" : "--system", "--scope", "--collect",
+      start({"systemd-run", is_user_unit ? "--user" : "--system", "--scope", "--collect",
              "--unit=" + scope, "--slice=-.slice", "--description=Meseta containers",
              "--property=Delegate=yes", "--property=TasksMax=infinity", "--property=Before=" + name,
              "env", "-i", "/bin/sh", "-c", "cd /; sleep infinity &"},

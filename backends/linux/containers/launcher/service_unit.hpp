@@ -17,7 +17,7 @@ namespace meseta {
 struct ServiceUnit {
   std::string name;  // The name of the unit, such as `meseta-agent.service`.
   // True if a user's service manager runs the service, and false if the system's manager does.
-  bool of_user = false;
+  bool is_user_unit = false;
 
   // Returns the service that the process belongs to, or nullopt if it belongs to no service.
   // `cgroups` is the text of /proc/self/cgroup.

@@ -23,7 +23,7 @@ namespace {
 std::optional<std::vector<std::string>> health_words_in(const std::string& folder) {
   if (const ContainerPlan plan = InitFolder(folder).plan(); plan.docker.socket.empty()) {
     // An image that is just an unpacked folder has no configuration, and therefore no check.
-    if (plan.pull.empty() && !plan.layers.empty()) return std::vector<std::string>();
+    if (plan.pull_command.empty() && !plan.layers.empty()) return std::vector<std::string>();
     const auto text = read_file(folder + init_protocol::kImageFile);
     const auto image = text ? parse_container_plan(*text) : std::nullopt;
     return image ? std::optional(image->image.health) : std::nullopt;
@@ -46,20 +46,21 @@ void ContainerLauncher::check(NodeId agent, const RunTask& run, CheckPurpose pur
   auto check = api::check_of(*run.task, purpose);
   if (purpose == CheckPurpose::Health && check && check->kind == CheckKind::Command &&
       check->command.argv.front() == api::kImageCheckProgram) {
-    return check_by_image(key, task->second, run.task, check->command.argv);
+    return report_image_health(key, task->second, run.task, check->command.argv);
   }
   const bool is_quiet = check && check->kind != CheckKind::Tcp && is_service_instance(*run.task);
   const auto output = is_quiet ? std::make_shared<std::string>() : nullptr;
   const auto answer = [this, key, container, purpose, output,
                        info = run.task](std::optional<std::int32_t> value) {
-    Task* const its = find(key, container);
-    if (its == nullptr) return;
-    if (purpose == CheckPurpose::Health && !its->killed) {
-      its->unhealthy = !CheckResult{info->supervision->health.kind, value}.healthy();
-      if (its->unhealthy) {
-        its->health_failure = health_failure(*info, value);
-        const std::string line = output ? check_output_of(*info, its->folder.path(), *output) : "";
-        if (!line.empty()) its->health_failure += ": " + line;
+    Task* const entry = find(key, container);
+    if (entry == nullptr) return;
+    if (purpose == CheckPurpose::Health && !entry->kill_grace) {
+      entry->unhealthy = !CheckResult{info->supervision->health.kind, value}.healthy();
+      if (entry->unhealthy) {
+        entry->health_failure = health_failure(*info, value);
+        const std::string line =
+            output ? check_output_of(*info, entry->folder.path(), *output) : "";
+        if (!line.empty()) entry->health_failure += ": " + line;
       }
     }
     report_check(key, purpose, value);
@@ -89,8 +90,8 @@ void ContainerLauncher::report_check(const Key& key, CheckPurpose purpose,
 
 // The engine requests the next check soon after each result. So this function delays the result
 // until there is something to report. For an image without a check, it reports only once.
-void ContainerLauncher::check_by_image(const Key& key, Task& task, const Ref<TaskInfo>& info,
-                                       const std::vector<std::string>& arguments) {
+void ContainerLauncher::report_image_health(const Key& key, Task& task, const Ref<TaskInfo>& info,
+                                            const std::vector<std::string>& arguments) {
   if (task.image_health) return run_image_check(key, task, info);
   if (std::exchange(task.has_read_image_check, true)) return;
   const auto words = health_words_in(task.folder.path());
@@ -110,31 +111,33 @@ void ContainerLauncher::run_image_check(const Key& key, const Task& task,
   // Compare the ImageHealth too, because a task that was recovered in the meantime has the same
   // container but a new ImageHealth.
   const auto find_task = [this, key, container = task.container, health = task.image_health] {
-    Task* const its = find(key, container);
-    return its != nullptr && its->image_health == health && !its->killed ? its : nullptr;
+    Task* const entry = find(key, container);
+    return entry != nullptr && entry->image_health == health && !entry->kill_grace ? entry
+                                                                                   : nullptr;
   };
   const auto output = std::make_shared<std::string>();
-  const auto hear = [this, key, info, output, find_task](std::optional<std::int32_t> value) {
-    Task* const its = find_task();
-    if (its == nullptr) return;
-    const std::optional<bool> verdict = its->image_health->hear(value == 0, reactor_.clock().now());
-    if (!verdict) return run_image_check(key, *its, info);
+  const auto on_result = [this, key, info, output, find_task](std::optional<std::int32_t> value) {
+    Task* const entry = find_task();
+    if (entry == nullptr) return;
+    const std::optional<bool> verdict =
+        entry->image_health->record_result(value == 0, reactor_.clock().now());
+    if (!verdict) return run_image_check(key, *entry, info);
     if (!*verdict) {
-      const std::string line = check_output_of(*info, its->folder.path(), *output);
-      its->health_failure = image_check_failure(its->image_health->command(), value) +
-                            (line.empty() ? "" : ": " + line);
+      const std::string line = check_output_of(*info, entry->folder.path(), *output);
+      entry->health_failure = image_check_failure(entry->image_health->command(), value) +
+                              (line.empty() ? "" : ": " + line);
     }
     report_check(key, CheckPurpose::Health, value);
   };
   const Duration pause = task.image_health->next_run() - reactor_.clock().now();
-  reactor_.after(std::max(pause, Duration{}), [output, find_task, hear] {
-    const Task* const its = find_task();
-    if (its == nullptr) return;
+  reactor_.after(std::max(pause, Duration{}), [output, find_task, on_result] {
+    const Task* const entry = find_task();
+    if (entry == nullptr) return;
     api::Check check;
     check.kind = CheckKind::Command;
-    check.command.argv = its->image_health->command();
-    its->containerizer->check_quietly(its->container, check, its->image_health->timeout(), output,
-                                      hear);
+    check.command.argv = entry->image_health->command();
+    entry->containerizer->check_quietly(entry->container, check, entry->image_health->timeout(),
+                                        output, on_result);
   });
 }
 

@@ -33,17 +33,17 @@ std::vector<std::string> TaskLaunch::warnings(const Containerizer& chosen,
                                               const ContainerConfig& container) const {
   if (!is_instance) return containerizers->warnings(chosen, container, fields);
   ContainerConfig unlimited = container;
-  unlimited.wants.mem_max.reset();
-  unlimited.wants.cpus_max.reset();
-  unlimited.wants.processes_max = 0;
+  unlimited.spec.mem_max.reset();
+  unlimited.spec.cpus_max.reset();
+  unlimited.spec.processes_max = 0;
   return containerizers->warnings(chosen, unlimited, fields);
 }
 
 Result<TaskLaunch::Ready> TaskLaunch::prepare(ContainerSteps& steps) const {
-  return steps.take("prepare", [&]() -> Result<Ready> {
+  return steps.run_step("prepare", [&]() -> Result<Ready> {
     auto owner = owner_of(user);
     TRY(owner);
-    const auto kept = keep_new_sandboxes();
+    const auto kept = protect_new_sandboxes();
     const std::string& id = launch.container.id;
     const std::string& parent = launch.container.parent;
     const auto sandbox = parent.empty() ? make_sandbox(place, *owner, id)
@@ -53,7 +53,7 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare(ContainerSteps& steps) const {
     // keeps its uid in the image and owns the sandbox.
     if (parent.empty() && !*owner && asks_for_readable_sandbox(launch.container))
       TRY(open_to_image_users(*sandbox));
-    keep_framework(place, framework);
+    write_framework_file(place, framework);
     steps.container = container_name(*sandbox);
     fault_point("launch: sandbox made");
     ContainerLaunch ready = launch;
@@ -68,7 +68,7 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
   ready.container.sandbox = sandbox;
   if (!ready.container.shared_sandbox.empty())
     TRY(make_shared_sandbox(ready.container.shared_sandbox, ready.container.owner));
-  TRY(take_sandbox_files(ready.container.working_sandbox(), ready.command));
+  TRY(extract_sandbox_files(ready.container.working_sandbox(), ready.command));
   // A standalone container gets no role for secrets, because no master has checked its role.
   auto files = resolve_secrets(ready.sandboxes, place.framework.empty() ? "" : ready.container.role,
                                ready.container, ready.command);
@@ -77,14 +77,14 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
   if (!ready.container.persistent.empty() || names_data_folders(ready.container)) {
     TRY(place_persistent_volumes(ready.container));
     const std::string& parent = ready.container.parent;
-    if (!parent.empty()) TRY(MemberPaths::of(ready.container).note_in(parent));
+    if (!parent.empty()) TRY(MemberPaths::of(ready.container).record_in(parent));
   }
   TRY(hide_files(ready.container));
   if (tokens) {
     ready.variables.push_back("MESOS_EXECUTOR_AUTHENTICATION_TOKEN=" +
                               tokens->issue({place.framework, place.executor, ready.container.id}));
   }
-  auto named = NamedVolumes::take_from(ready.container, containerizers->named_volumes());
+  auto named = NamedVolumes::extract_from(ready.container, containerizers->named_volumes());
   TRY(named);
   auto accepted = containerizers->prepare(ready.container, fields);
   TRY(accepted);
@@ -95,11 +95,11 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
   const TaskFolder& folder = ready.folder;
   // The folder exists if an earlier task had the same name and its container was not destroyed.
   if (folder.exists()) containerizers->of(folder).destroy_now(folder);
-  const auto made = folder.make({.sandbox = sandbox,
-                                 .containerizer = std::string(accepted->containerizer->name()),
-                                 .outlives = ready.survival.has_value()});
-  TRY(made);
-  if (const auto kept = secrets && ready.survival ? secrets->keep_in(folder) : Result<void>();
+  const auto created = folder.make({.sandbox = sandbox,
+                                    .containerizer = std::string(accepted->containerizer->name()),
+                                    .outlives_agent = ready.survival.has_value()});
+  TRY(created);
+  if (const auto kept = secrets && ready.survival ? secrets->store_in(folder) : Result<void>();
       !kept) {
     folder.remove();
     return refuse(kept.error().message);

@@ -21,10 +21,11 @@ namespace meseta {
 class ExecutorSecrets;
 
 struct TaskLaunch {
-  SandboxPlace place;
-  std::string task;       // The name of the task.
-  std::string user;       // The name of the user that the task runs as. See owner_of().
-  std::string framework;  // The description of the task's framework, which keep_framework() stores.
+  SandboxLocation place;
+  std::string task;  // The name of the task.
+  std::string user;  // The name of the user that the task runs as. See owner_of().
+  std::string
+      framework;  // The description of the task's framework, which write_framework_file() stores.
   std::shared_ptr<const Containerizers> containerizers;
   // The launch, without the fields that are known only once the sandbox exists.
   ContainerLaunch launch;

@@ -27,7 +27,7 @@ void release_init(const std::string& folder) {
 
 }  // namespace
 
-Result<void> TaskOrder::enter(const RunTask& run, const GroupTerms& terms) {
+Result<void> TaskOrder::add_task(const RunTask& run, const GroupOptions& terms) {
   const Text& name = run.task->name;
   const Wait wait{Text(terms.after), terms.after_start ? Stage::Started : Stage::Finished, {}};
   auto& stages = arriving_[run.framework];
@@ -68,17 +68,17 @@ void TaskOrder::recover(const TaskId& task, const std::string& folder) {
                   text.starts_with(kAwaitsStart) ? Stage::Started : Stage::Finished, folder};
 }
 
-void TaskOrder::reach(const TaskId& task, Stage stage) {
+void TaskOrder::set_stage(const TaskId& task, Stage stage) {
   if (const auto group = arriving_.find(task.framework); group != arriving_.end()) {
-    if (const auto its = group->second.find(task.name); its != group->second.end())
-      its->second = stage;
+    if (const auto member = group->second.find(task.name); member != group->second.end())
+      member->second = stage;
   }
   for (auto next = waits_.lower_bound({task.framework, Text()});
        next != waits_.end() && next->first.framework == task.framework;) {
-    const auto its = next++;
-    if (its->second.task != task.name || stage < its->second.stage) continue;
-    if (!its->second.folder.empty()) release_init(its->second.folder);
-    waits_.erase(its);
+    const auto waiter = next++;
+    if (waiter->second.task != task.name || stage < waiter->second.stage) continue;
+    if (!waiter->second.folder.empty()) release_init(waiter->second.folder);
+    waits_.erase(waiter);
   }
 }
 

@@ -24,13 +24,13 @@ class TaskOrder {
 
   // Registers a task of a group and what it waits for. Call this function for each task, in the
   // group's order. Returns an error if the task's wait would create a cycle.
-  [[nodiscard]] Result<void> enter(const RunTask& run, const GroupTerms& terms);
+  [[nodiscard]] Result<void> add_task(const RunTask& run, const GroupOptions& terms);
   // Records in the task folder `folder` whether the task must wait. Call this function after the
   // folder is created and before meseta-init starts.
   [[nodiscard]] Result<void> hold(const TaskId& task, const std::string& folder);
   void recover(const TaskId& task, const std::string& folder);
   // Records that `task` has reached `stage`, and releases the tasks that were waiting for that.
-  void reach(const TaskId& task, Stage stage);
+  void set_stage(const TaskId& task, Stage stage);
   void forget(const TaskId& task) { waits_.erase(task); }
 
   [[nodiscard]] std::optional<Text> awaited_by(const TaskId& task) const;

@@ -12,20 +12,20 @@ std::optional<api::ContainerFacts> ContainerLauncher::find_container(
     found = tasks_.find({agent, task.framework, process_name(Text(executor))});
   }
   if (found == tasks_.end()) {
-    const auto over = warned_.find({agent, task.framework, task.name});
-    return over == warned_.end() ? std::nullopt : std::optional(over->second);
+    const auto over = ended_facts_.find({agent, task.framework, task.name});
+    return over == ended_facts_.end() ? std::nullopt : std::optional(over->second);
   }
-  const Task& its = found->second;
-  api::ContainerFacts facts{.executor = its.executor,
-                            .container = its.container,
-                            .parent = its.parent,
-                            .health_failure = its.health_failure,
-                            .cause = its.cause};
-  for (const std::string& warning : its.warnings) {
+  const Task& entry = found->second;
+  api::ContainerFacts facts{.executor = entry.executor,
+                            .container = entry.container,
+                            .parent = entry.parent,
+                            .health_failure = entry.health_failure,
+                            .cause = entry.cause};
+  for (const std::string& warning : entry.warnings) {
     facts.warning.append(facts.warning.empty() ? "" : "; ").append(warning);
   }
-  if (its.containerizer == nullptr) return facts;
-  if (const auto status = its.containerizer->known_status(its.container)) {
+  if (entry.containerizer == nullptr) return facts;
+  if (const auto status = entry.containerizer->known_status(entry.container)) {
     if (status->pid) facts.pid = static_cast<std::uint32_t>(*status->pid);
     facts.ip = status->ip;
     facts.networks = status->cni;
@@ -37,14 +37,14 @@ std::optional<HostLauncher::StartedContainer> ContainerLauncher::find_started(
     NodeId agent, const TaskId& task) const {
   const auto found = tasks_.find({agent, task.framework, task.name});
   if (found == tasks_.end() || !found->second.started) return std::nullopt;
-  const Task& its = found->second;
-  const auto status = its.containerizer->known_status(its.container);
+  const Task& entry = found->second;
+  const auto status = entry.containerizer->known_status(entry.container);
   if (!status || !status->pid) return std::nullopt;
   auto store = sandboxes_.secret_resolver;
-  if (store && its.secrets) store = its.secrets;
-  return StartedContainer{*status->pid,      its.containerizer->init_program(),
-                          its.folder.path(), its.folder.sandbox(),
-                          std::move(store),  its.secrets ? its.secrets->role() : ""};
+  if (store && entry.secrets) store = entry.secrets;
+  return StartedContainer{*status->pid,        entry.containerizer->init_program(),
+                          entry.folder.path(), entry.folder.sandbox(),
+                          std::move(store),    entry.secrets ? entry.secrets->role() : ""};
 }
 
 std::string ContainerLauncher::container_of(NodeId agent, FrameworkId framework,

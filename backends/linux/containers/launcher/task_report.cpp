@@ -14,7 +14,7 @@ namespace {
 
 // Returns the first line of `text`, shortened to at most 100 bytes without splitting a UTF-8
 // character. `...` is appended if anything was cut off.
-std::string first_words(const std::string& text) {
+std::string short_first_line(const std::string& text) {
   constexpr std::size_t kBytesMax = 100;
   std::size_t end = std::min(text.find('\n'), kBytesMax);
   if (end >= text.size()) return text;
@@ -26,7 +26,7 @@ std::string command_failure(const std::vector<std::string>& words,
                             std::optional<std::int32_t> value) {
   std::string line;
   for (const std::string& word : words) line += (line.empty() ? "" : " ") + word;
-  return "`" + first_words(line) + "` " +
+  return "`" + short_first_line(line) + "` " +
          (value ? "exited with status " + std::to_string(*value)
                 : "timed out or was killed by a signal");
 }
@@ -46,8 +46,8 @@ std::string health_failure(const TaskInfo& task, std::optional<std::int32_t> val
   if (check->kind == CheckKind::Tcp) return failed + "cannot connect to " + port;
   const std::string status = "status " + std::to_string(value.value_or(0));
   if (check->kind == CheckKind::Http) {
-    return failed + "GET " + first_words(check->path.empty() ? "/" : check->path) + " on " + port +
-           " got " + (value ? status : "no answer");
+    return failed + "GET " + short_first_line(check->path.empty() ? "/" : check->path) + " on " +
+           port + " got " + (value ? status : "no answer");
   }
   if (check->command.is_secret) return failed + command_failure({"(sensitive command)"}, value);
   const std::vector<std::string>& words = check->command.argv;

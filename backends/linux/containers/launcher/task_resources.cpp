@@ -15,16 +15,16 @@ void ContainerLauncher::resize(NodeId agent, FrameworkId framework, const Text& 
   if (found == tasks_.end() || found->second.containerizer == nullptr) return;
   ContainerConfig config = config_of(resources);
   if (const auto& access = agents_.at(agent).access; access && access->tasks_of) {
-    api::sum_limits(access->tasks_of(framework, task), resources, config.wants);
+    api::sum_limits(access->tasks_of(framework, task), resources, config.spec);
   }
-  found->second.had_cpus_max |= config.wants.cpus_max.has_value();
+  found->second.had_cpus_max |= config.spec.cpus_max.has_value();
   config.had_cpus_max = found->second.had_cpus_max;
   found->second.containerizer->update(found->second.container, config);
-  Task& its = found->second;
-  if (!its.may_have_volumes) return;
-  if (const auto kept = ExecutorVolumes(its.folder).keep_only(config.persistent); !kept) {
-    its.eviction = {StatusReason::ContainerUpdateFailed, kept.error().message};
-    its.containerizer->kill(its.container, {});
+  Task& entry = found->second;
+  if (!entry.may_have_volumes) return;
+  if (const auto kept = ExecutorVolumes(entry.folder).keep_only(config.persistent); !kept) {
+    entry.eviction = {StatusReason::ContainerUpdateFailed, kept.error().message};
+    entry.containerizer->kill(entry.container, {});
   }
 }
 
@@ -41,7 +41,7 @@ Result<void> ContainerLauncher::admit(NodeId agent, FrameworkId framework, const
   if (!cards.empty()) TRY(check_cards(InitFolder(found->second.folder.path()).plan(), cards));
   if (!has_volumes) return {};
   found->second.may_have_volumes = true;
-  return ExecutorVolumes(found->second.folder).add_those_of(task);
+  return ExecutorVolumes(found->second.folder).add_task_volumes(task);
 }
 
 }  // namespace meseta

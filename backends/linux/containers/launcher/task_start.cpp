@@ -20,7 +20,7 @@ namespace meseta {
 namespace {
 
 SandboxOptions with_cache(SandboxOptions options, const std::string& work) {
-  KeptFiles kept = ContainerLauncher::kept_files(options, work);
+  DownloadCaches kept = ContainerLauncher::kept_files(options, work);
   options.fetch_cache = std::move(kept.fetched);
   options.image_store = std::move(kept.layers);
   return options;
@@ -31,9 +31,9 @@ SandboxOptions with_cache(SandboxOptions options, const std::string& work) {
 // variable, an executor uses the agent's TCP port.
 void add_socket_variable(ContainerLaunch& launch) {
   const std::string& path = launch.sandboxes.executor_socket;
-  const api::Container& wants = launch.container.wants;
+  const api::Container& wants = launch.container.spec;
   const auto covers_it = [&](const api::Container::Volume& volume) {
-    return volume.target.starts_with('/') && path_holds(volume.target, path);
+    return volume.target.starts_with('/') && path_contains(volume.target, path);
   };
   if (path.empty() || !wants.image.empty() || wants.confined) return;
   if (std::ranges::any_of(wants.volumes, covers_it)) return;
@@ -52,7 +52,7 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
   ContainerConfig& container = launch->launch.container;
   container.id = new_secret();
   ParentSandboxes& parents = agents_.at(agent).parents;
-  container.parent = parents.enter(run, launch->place);
+  container.parent = parents.add_task(run, launch->place);
   if (const auto joined = join_group(agent, run, launch->launch); !joined) {
     return report(key, {.how = ContainerEnd::How::Unlaunchable, .message = joined.error().message});
   }
@@ -69,18 +69,18 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
   }
   const std::uint64_t number = ++launches_;
   Task task{.folder = launch->launch.folder,
-            .outlives = run.checkpoint,
+            .outlives_agent = run.checkpoint,
             .launch = number,
             .container = container.id,
             .parent = container_name(container.parent),
             .executor = launch->place.executor,
             .may_have_volumes = !container.persistent.empty(),
             .secrets = launch->secrets};
-  const api::Container& wants = container.wants;
+  const api::Container& wants = container.spec;
   launch->is_instance = (wants.mem_max || wants.cpus_max || wants.processes_max != 0) &&
                         is_service_instance(*run.task);
   // Predict the warnings now, because TASK_STARTING is sent before the container is prepared.
-  if (const Containerizer* const likely = containerizers_->foresee(container, launch->fields)) {
+  if (const Containerizer* const likely = containerizers_->predict(container, launch->fields)) {
     task.warnings = launch->warnings(*likely, container);
   }
   tasks_.insert_or_assign(key, std::move(task));
@@ -100,7 +100,7 @@ Result<TaskLaunch> ContainerLauncher::describe_launch(NodeId agent, const RunTas
     return refuse("this agent cannot run custom executors");
   }
   if (hook_) decorate_environment(*hook_, run, command->environment);
-  const SandboxPlace place = sandbox_place(host.work, run);
+  const SandboxLocation place = sandbox_location(host.work, run);
   ContainerLaunch launch{.container = config_of(*run.task, containerizers_->default_container()),
                          .folder = TaskFolder(host.work, run.framework, run.task->name),
                          .command = *std::move(command),
@@ -137,7 +137,7 @@ Result<void> ContainerLauncher::join_group(NodeId agent, const RunTask& run,
   std::erase_if(launch.command.files, [](const auto& file) {
     return std::ranges::count(api::kKnownContainerUris, file.uri) > 0;
   });
-  const auto terms = GroupTerms::of(*run.task, container);
+  const auto terms = GroupOptions::of(*run.task, container);
   TRY(terms);
   if (container.parent.empty() || !run.task->group) return {};
   if (terms->shares_sandbox) container.shared_sandbox = container.parent + "/" + kSharedSandbox;
@@ -145,7 +145,7 @@ Result<void> ContainerLauncher::join_group(NodeId agent, const RunTask& run,
   std::erase_if(launch.command.files, [](const auto& file) {
     return file.uri == api::kGroupLabelsUri || file.uri == api::kRestartLabelUri;
   });
-  return agents_.at(agent).order.enter(run, *terms);
+  return agents_.at(agent).order.add_task(run, *terms);
 }
 
 Result<void> ContainerLauncher::join_executor(const Key& key, TaskLaunch& launch) {
@@ -171,23 +171,23 @@ void ContainerLauncher::prepare(const Key& key, std::uint64_t number, TaskLaunch
   task->second.ready = work->get_future();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General, [work] { (*work)(); },
-      [this, key, number, steps] { prepared(key, number, *steps); });
+      [this, key, number, steps] { on_prepared(key, number, *steps); });
 }
 
-void ContainerLauncher::prepared(const Key& key, std::uint64_t launch,
-                                 const ContainerSteps& steps) {
+void ContainerLauncher::on_prepared(const Key& key, std::uint64_t launch,
+                                    const ContainerSteps& steps) {
   const auto task = tasks_.find(key);
   if (task == tasks_.end() || task->second.launch != launch) return;
   auto ready = task->second.ready.get();
   report_steps(key, steps.container, steps);
-  if (ready) return begin(key, task->second, *std::move(ready));
+  if (ready) return start_container(key, task->second, *std::move(ready));
   tasks_.erase(task);
   report(key, {.how = ContainerEnd::How::Unlaunchable, .message = ready.error().message});
 }
 
-void ContainerLauncher::begin(const Key& key, Task& task, TaskLaunch::Ready ready) {
+void ContainerLauncher::start_container(const Key& key, Task& task, TaskLaunch::Ready ready) {
   if (!ready.named.plugins.empty()) {
-    if (task.killed) return end_unlaunched(key, task, killed_early());
+    if (task.kill_grace) return end_unlaunched(key, task, killed_early());
     return mount_volumes(key, std::move(ready));
   }
   if (!task.parent.empty() && ready.containerizer->name() != "docker") {
@@ -197,8 +197,8 @@ void ContainerLauncher::begin(const Key& key, Task& task, TaskLaunch::Ready read
     if (!held) {
       return reactor_.after(
           {}, [this, key, container = task.container, why = held.error().message] {
-            if (Task* const its = find(key, container))
-              end_unlaunched(key, *its, {.how = ContainerEnd::How::Unlaunchable, .message = why});
+            if (Task* const entry = find(key, container))
+              end_unlaunched(key, *entry, {.how = ContainerEnd::How::Unlaunchable, .message = why});
           });
     }
   }
@@ -210,7 +210,7 @@ void ContainerLauncher::begin(const Key& key, Task& task, TaskLaunch::Ready read
   task.containerizer->launch(std::move(ready.launch), std::move(ready.plan),
                              callbacks(key, task.container));
   watch(key, task);
-  if (task.killed) task.containerizer->kill(task.container, *task.killed);
+  if (task.kill_grace) task.containerizer->kill(task.container, *task.kill_grace);
 }
 
 void ContainerLauncher::mount_volumes(const Key& key, TaskLaunch::Ready ready) {
@@ -225,7 +225,7 @@ void ContainerLauncher::mount_volumes(const Key& key, TaskLaunch::Ready ready) {
     auto& plan = std::any_cast<ContainerPlan&>(waiting->plan);
     std::exchange(waiting->named, {})
         .plan_mounted(*folders, containerizers_->named_volumes(), plan);
-    begin(key, *task, std::move(*waiting));
+    start_container(key, *task, std::move(*waiting));
   };
   agents_.at(key.agent).mounts->mount({key.framework, key.task}, waiting->launch.container.id,
                                       waiting->named.plugins, mounted);

@@ -15,7 +15,7 @@ std::string duration_text(Duration span) {
 
 }  // namespace
 
-std::vector<std::string> task_variables(const SandboxPlace& place, const TaskInfo& task,
+std::vector<std::string> task_variables(const SandboxLocation& place, const TaskInfo& task,
                                         const std::optional<HostLauncher::Access>& access) {
   std::vector<std::string> variables{
       "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"};

@@ -13,7 +13,7 @@
 namespace meseta {
 
 [[nodiscard]] std::vector<std::string> task_variables(
-    const SandboxPlace& place, const TaskInfo& task,
+    const SandboxLocation& place, const TaskInfo& task,
     const std::optional<HostLauncher::Access>& access);
 
 // Adds the variables that configure a custom executor. All of them are always set, because some

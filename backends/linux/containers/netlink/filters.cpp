@@ -55,19 +55,19 @@ Result<tcmsg> header_of(Socket& socket, const Link& link, const FilterPlace& pla
   TRY(socket.send({.what = "find the table of " + place_text(place) + " on " + link.name,
                    .build = query(RTM_GETTFILTER, 0, root),
                    .read = add_id,
-                   .harmless = {ENOENT, EINVAL}}));
+                   .ignored_errors = {ENOENT, EINVAL}}));
   return header;
 }
 
 Owned<rtnl_cls> new_u32(const Link& link, const FilterPlace& place) {
-  auto made = own(rtnl_cls_alloc());
-  rtnl_tc_set_ifindex(TC_CAST(made.get()), link.index);
-  rtnl_tc_set_parent(TC_CAST(made.get()), kReceived);
-  rtnl_tc_set_handle(TC_CAST(made.get()), handle_of(place));
-  rtnl_tc_set_kind(TC_CAST(made.get()), "u32");
-  rtnl_cls_set_prio(made.get(), place.table.priority);
-  rtnl_cls_set_protocol(made.get(), static_cast<std::uint16_t>(place.table.protocol));
-  return made;
+  auto classifier = own(rtnl_cls_alloc());
+  rtnl_tc_set_ifindex(TC_CAST(classifier.get()), link.index);
+  rtnl_tc_set_parent(TC_CAST(classifier.get()), kReceived);
+  rtnl_tc_set_handle(TC_CAST(classifier.get()), handle_of(place));
+  rtnl_tc_set_kind(TC_CAST(classifier.get()), "u32");
+  rtnl_cls_set_prio(classifier.get(), place.table.priority);
+  rtnl_cls_set_protocol(classifier.get(), static_cast<std::uint16_t>(place.table.protocol));
+  return classifier;
 }
 
 auto addition_of(const Owned<rtnl_cls>& filter) {
@@ -95,7 +95,7 @@ void write_action(const Filter& filter, rtnl_cls* to) {
 
 // Returns the nested attribute that is reached from `from` by following the attribute types in
 // `path`, or null if there is none.
-const nlattr* below(const nlattr* from, std::initializer_list<int> path) {
+const nlattr* nested_attribute(const nlattr* from, std::initializer_list<int> path) {
   for (const int type : path) {
     if (from == nullptr) break;
     from = nla_find(static_cast<const nlattr*>(nla_data(from)), nla_len(from), type);
@@ -107,7 +107,8 @@ const nlattr* below(const nlattr* from, std::initializer_list<int> path) {
 // packet. libnl itself can only build a redirect that sends the packet.
 void redirect_to_receiver(nl_msg* message) {
   const nlattr* const options = nlmsg_find_attr(nlmsg_hdr(message), sizeof(tcmsg), TCA_OPTIONS);
-  const nlattr* const action = below(options, {TCA_U32_ACT, 1, TCA_ACT_OPTIONS, TCA_MIRRED_PARMS});
+  const nlattr* const action =
+      nested_attribute(options, {TCA_U32_ACT, 1, TCA_ACT_OPTIONS, TCA_MIRRED_PARMS});
   CHECK(action != nullptr);
   static_cast<tc_mirred*>(nla_data(action))->eaction = TCA_INGRESS_REDIR;
 }
@@ -120,7 +121,7 @@ std::optional<Filter> filter_in(nl_msg* message) {
   const auto& about = *static_cast<const tcmsg*>(nlmsg_data(head));
   const nlattr* const kind = nlmsg_find_attr(head, sizeof about, TCA_KIND);
   const nlattr* const options = nlmsg_find_attr(head, sizeof about, TCA_OPTIONS);
-  const nlattr* const keys = below(options, {TCA_U32_SEL});
+  const nlattr* const keys = nested_attribute(options, {TCA_U32_SEL});
   if (kind == nullptr || nla_strcmp(kind, "u32") != 0 || keys == nullptr) return std::nullopt;
 
   const std::uint32_t id = TC_U32_USERHTID(about.tcm_handle);
@@ -134,11 +135,12 @@ std::optional<Filter> filter_in(nl_msg* message) {
     const tc_u32_key& key = selector.keys[i];
     if (key.mask != 0) filter.keys.push_back({{key.off, ntohl(key.mask)}, ntohl(key.val)});
   }
-  if (const nlattr* const jump = below(options, {TCA_U32_LINK})) {
+  if (const nlattr* const jump = nested_attribute(options, {TCA_U32_LINK})) {
     filter.action = Filter::Action::Jump;
     filter.target = static_cast<int>(nla_get_u32(jump) >> kTableShift);
   }
-  const nlattr* const action = below(options, {TCA_U32_ACT, 1, TCA_ACT_OPTIONS, TCA_MIRRED_PARMS});
+  const nlattr* const action =
+      nested_attribute(options, {TCA_U32_ACT, 1, TCA_ACT_OPTIONS, TCA_MIRRED_PARMS});
   if (action != nullptr && nla_len(action) == sizeof(tc_mirred)) {
     const auto& mirred = *static_cast<const tc_mirred*>(nla_data(action));
     const bool mirror = mirred.eaction == TCA_EGRESS_MIRROR;
@@ -154,25 +156,25 @@ std::optional<Filter> filter_in(nl_msg* message) {
 Result<void> add_table(Socket& socket, const Link& link, const FilterTable& table,
                        std::uint32_t buckets) {
   const FilterPlace place{.table = table, .node = 0};
-  const auto made = new_u32(link, place);
-  rtnl_u32_set_divisor(made.get(), buckets);
+  const auto classifier = new_u32(link, place);
+  rtnl_u32_set_divisor(classifier.get(), buckets);
   return socket.send({.what = "add " + place_text(place) + " to " + link.name,
-                      .build = addition_of(made),
-                      .harmless = {EEXIST}});
+                      .build = addition_of(classifier),
+                      .ignored_errors = {EEXIST}});
 }
 
 Result<void> add_filter(Socket& socket, const Link& link, const Filter& filter) {
   const FilterPlace& place = filter.place;
-  const auto made = new_u32(link, place);
-  if (place.table.id != 0) rtnl_u32_set_hashtable(made.get(), handle_of(place) - place.node);
+  const auto classifier = new_u32(link, place);
+  if (place.table.id != 0) rtnl_u32_set_hashtable(classifier.get(), handle_of(place) - place.node);
   // The kernel requires at least one key, so add a key that matches everything.
-  if (filter.keys.empty()) rtnl_u32_add_key(made.get(), 0, 0, 0, 0);
+  if (filter.keys.empty()) rtnl_u32_add_key(classifier.get(), 0, 0, 0, 0);
   for (const Filter::Key& key : filter.keys) {
-    rtnl_u32_add_key(made.get(), htonl(key.value), htonl(key.bits.mask), key.bits.offset, 0);
+    rtnl_u32_add_key(classifier.get(), htonl(key.value), htonl(key.bits.mask), key.bits.offset, 0);
   }
-  write_action(filter, made.get());
+  write_action(filter, classifier.get());
   const auto build = [&](nl_msg** to) {
-    const int error = addition_of(made)(to);
+    const int error = addition_of(classifier)(to);
     if (error == 0 && filter.action == Filter::Action::Receive) redirect_to_receiver(*to);
     return error;
   };
@@ -184,7 +186,7 @@ Result<void> remove_filter(Socket& socket, const Link& link, const FilterPlace& 
   TRY(header);
   return socket.send({.what = "remove " + place_text(place) + " from " + link.name,
                       .build = query(RTM_DELTFILTER, 0, *header),
-                      .harmless = {ENOENT}});
+                      .ignored_errors = {ENOENT}});
 }
 
 Result<std::optional<Filter>> find_filter(Socket& socket, const Link& link,
@@ -196,7 +198,8 @@ Result<std::optional<Filter>> find_filter(Socket& socket, const Link& link,
       .send({.what = "find " + place_text(place) + " on " + link.name,
              .build = query(RTM_GETTFILTER, 0, *header),
              .read = [&](nl_msg* message) { found = filter_in(message); },
-             .harmless = {ENOENT, EINVAL}})  // EINVAL means that the link has no filters at all.
+             .ignored_errors = {ENOENT,
+                                EINVAL}})  // EINVAL means that the link has no filters at all.
       .map([&] { return std::move(found); });
 }
 

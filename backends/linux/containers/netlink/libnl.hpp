@@ -27,9 +27,9 @@ template <class T>
 using Owned = std::unique_ptr<T, Release>;
 
 template <class T>
-Owned<T> own(T* made) {
-  CHECK(made != nullptr);  // libnl returns null only if it is out of memory.
-  return Owned<T>(made);
+Owned<T> own(T* object) {
+  CHECK(object != nullptr);  // libnl returns null only if it is out of memory.
+  return Owned<T>(object);
 }
 
 // Returns a function for Request::build that builds a message with nothing but `header`.

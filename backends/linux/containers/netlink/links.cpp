@@ -58,7 +58,8 @@ Result<std::optional<Link>> find_link(Socket& socket, const std::string& name) {
       .send({.what = "find link " + name,
              .build = [&](nl_msg** to) { return rtnl_link_build_get_request(0, name.c_str(), to); },
              .read = each<rtnl_link>([&](rtnl_link* link) { found = link_of(link); }),
-             .harmless = {ENODEV, ERANGE}})  // ERANGE means that the name is too long for any link.
+             .ignored_errors = {ENODEV,
+                                ERANGE}})  // ERANGE means that the name is too long for any link.
       .map([&] { return std::move(found); });
 }
 
@@ -108,7 +109,7 @@ Result<bool> add_wireguard(Socket& socket, const std::string& name) {
   const auto build = [&](nl_msg** to) {
     return rtnl_link_build_add_request(link.get(), NLM_F_CREATE | NLM_F_EXCL, to);
   };
-  TRY(socket.send({.what = "add link " + name, .build = build, .harmless = {EOPNOTSUPP}}));
+  TRY(socket.send({.what = "add link " + name, .build = build, .ignored_errors = {EOPNOTSUPP}}));
   return find_link(socket, name).map([](const auto& found) { return found.has_value(); });
 }
 
@@ -136,7 +137,7 @@ Result<void> change_link(Socket& socket, const Link& link, const LinkChange& cha
 Result<void> remove_link(Socket& socket, const Link& link) {
   return socket.send({.what = "remove link " + link.name,
                       .build = query(RTM_DELLINK, 0, ifinfomsg{.ifi_index = link.index}),
-                      .harmless = {ENODEV}});
+                      .ignored_errors = {ENODEV}});
 }
 
 }  // namespace meseta::netlink

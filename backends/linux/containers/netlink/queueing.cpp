@@ -42,16 +42,16 @@ QdiscState state_of(rtnl_qdisc* from) {
 
 Result<void> write_qdisc(Socket& socket, const Link& link, const Qdisc& qdisc, int flag,
                          std::initializer_list<int> harmless) {
-  const auto made = own(rtnl_qdisc_alloc());
-  place(TC_CAST(made.get()), link, qdisc);
-  if (qdisc.kind == "htb") rtnl_htb_set_defcls(made.get(), qdisc.default_class);
-  if (qdisc.kind == "bfifo") rtnl_qdisc_fifo_set_limit(made.get(), qdisc.bytes_max);
+  const auto object = own(rtnl_qdisc_alloc());
+  place(TC_CAST(object.get()), link, qdisc);
+  if (qdisc.kind == "htb") rtnl_htb_set_defcls(object.get(), qdisc.default_class);
+  if (qdisc.kind == "bfifo") rtnl_qdisc_fifo_set_limit(object.get(), qdisc.bytes_max);
   const auto build = [&](nl_msg** to) {
-    return rtnl_qdisc_build_add_request(made.get(), NLM_F_CREATE | flag, to);
+    return rtnl_qdisc_build_add_request(object.get(), NLM_F_CREATE | flag, to);
   };
   return socket.send({.what = "add qdisc " + qdisc.kind + " to " + link.name,
                       .build = build,
-                      .harmless = harmless});
+                      .ignored_errors = harmless});
 }
 
 }  // namespace
@@ -64,7 +64,7 @@ Result<std::optional<QdiscState>> find_qdisc(Socket& socket, const Link& link, H
              .build = query(RTM_GETQDISC, NLM_F_ECHO, wanted),
              // EINVAL means that the link has a built-in qdisc, which the kernel does not report.
              .read = each<rtnl_qdisc>([&](rtnl_qdisc* qdisc) { found = state_of(qdisc); }),
-             .harmless = {ENOENT, EINVAL}})
+             .ignored_errors = {ENOENT, EINVAL}})
       .map([&] { return std::move(found); });
 }
 
@@ -98,15 +98,15 @@ Result<std::optional<HtbClass>> find_class(Socket& socket, const Link& link, Han
 }
 
 Result<void> set_class(Socket& socket, const Link& link, const HtbClass& wanted) {
-  const auto made = own(rtnl_class_alloc());
-  place(TC_CAST(made.get()), link, {"htb", TC_H_MAJ(wanted.handle), wanted.handle});
-  rtnl_htb_set_rate64(made.get(), wanted.rate);
-  rtnl_htb_set_ceil64(made.get(), wanted.rate);
-  rtnl_htb_set_rbuffer(made.get(), wanted.burst);
-  rtnl_htb_set_cbuffer(made.get(), wanted.burst);
-  rtnl_htb_set_quantum(made.get(), kQuantumBytes);
+  const auto object = own(rtnl_class_alloc());
+  place(TC_CAST(object.get()), link, {"htb", TC_H_MAJ(wanted.handle), wanted.handle});
+  rtnl_htb_set_rate64(object.get(), wanted.rate);
+  rtnl_htb_set_ceil64(object.get(), wanted.rate);
+  rtnl_htb_set_rbuffer(object.get(), wanted.burst);
+  rtnl_htb_set_cbuffer(object.get(), wanted.burst);
+  rtnl_htb_set_quantum(object.get(), kQuantumBytes);
   const auto build = [&](nl_msg** to) {
-    return rtnl_class_build_add_request(made.get(), NLM_F_CREATE, to);
+    return rtnl_class_build_add_request(object.get(), NLM_F_CREATE, to);
   };
   return socket.send({.what = "add class htb to " + link.name, .build = build});
 }

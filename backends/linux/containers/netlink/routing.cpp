@@ -16,9 +16,9 @@ namespace {
 
 Owned<nl_addr> to_libnl(const Address& address) {
   const std::uint32_t bytes = htonl(address.ip);
-  auto made = own(nl_addr_build(AF_INET, &bytes, sizeof bytes));
-  nl_addr_set_prefixlen(made.get(), address.prefix);
-  return made;
+  auto converted = own(nl_addr_build(AF_INET, &bytes, sizeof bytes));
+  nl_addr_set_prefixlen(converted.get(), address.prefix);
+  return converted;
 }
 
 // Converts a libnl address. Returns 0.0.0.0/0 if `from` is null or is not an IPv4 address.
@@ -53,10 +53,10 @@ Result<std::vector<Route>> list_routes(Socket& socket, bool only_main) {
 }
 
 Result<void> send_route(Socket& socket, const Route& route, int flags) {
-  const auto made = own(rtnl_route_alloc());
-  rtnl_route_set_dst(made.get(), to_libnl(route.to).get());
-  rtnl_route_set_priority(made.get(), route.priority);
-  if (route.mtu != 0) rtnl_route_set_metric(made.get(), RTAX_MTU, route.mtu);
+  const auto object = own(rtnl_route_alloc());
+  rtnl_route_set_dst(object.get(), to_libnl(route.to).get());
+  rtnl_route_set_priority(object.get(), route.priority);
+  if (route.mtu != 0) rtnl_route_set_metric(object.get(), RTAX_MTU, route.mtu);
   rtnl_nexthop* const hop = rtnl_route_nh_alloc();
   CHECK(hop != nullptr);
   rtnl_route_nh_set_ifindex(hop, route.link);
@@ -64,11 +64,11 @@ Result<void> send_route(Socket& socket, const Route& route, int flags) {
     rtnl_route_nh_set_gateway(hop, to_libnl({route.gateway}).get());
     rtnl_route_nh_set_flags(hop, RTNH_F_ONLINK);
   }
-  rtnl_route_add_nexthop(made.get(), hop);  // The route takes ownership of `hop`.
+  rtnl_route_add_nexthop(object.get(), hop);  // The route takes ownership of `hop`.
   return socket.send(
       {.what = "add route to " + address_text(route.to),
-       .build = [&](nl_msg** to) { return rtnl_route_build_add_request(made.get(), flags, to); },
-       .harmless = {EEXIST}});  // EEXIST means that an identical route already exists.
+       .build = [&](nl_msg** to) { return rtnl_route_build_add_request(object.get(), flags, to); },
+       .ignored_errors = {EEXIST}});  // EEXIST means that an identical route already exists.
 }
 
 }  // namespace
@@ -93,22 +93,22 @@ Result<std::vector<Address>> addresses(Socket& socket, const Link& link) {
 }
 
 Result<void> add_address(Socket& socket, const Link& link, const Address& address) {
-  const auto made = own(rtnl_addr_alloc());
-  rtnl_addr_set_ifindex(made.get(), link.index);
-  rtnl_addr_set_local(made.get(), to_libnl(address).get());
-  rtnl_addr_set_flags(made.get(), IFA_F_NOPREFIXROUTE);
+  const auto object = own(rtnl_addr_alloc());
+  rtnl_addr_set_ifindex(object.get(), link.index);
+  rtnl_addr_set_local(object.get(), to_libnl(address).get());
+  rtnl_addr_set_flags(object.get(), IFA_F_NOPREFIXROUTE);
   return socket.send(
       {.what = "add address " + address_text(address) + " to " + link.name,
-       .build = [&](nl_msg** to) { return rtnl_addr_build_add_request(made.get(), 0, to); }});
+       .build = [&](nl_msg** to) { return rtnl_addr_build_add_request(object.get(), 0, to); }});
 }
 
 Result<void> remove_address(Socket& socket, const Link& link, const Address& address) {
-  const auto made = own(rtnl_addr_alloc());
-  rtnl_addr_set_ifindex(made.get(), link.index);
-  rtnl_addr_set_local(made.get(), to_libnl(address).get());
+  const auto object = own(rtnl_addr_alloc());
+  rtnl_addr_set_ifindex(object.get(), link.index);
+  rtnl_addr_set_local(object.get(), to_libnl(address).get());
   return socket.send(
       {.what = "remove address " + address_text(address) + " from " + link.name,
-       .build = [&](nl_msg** to) { return rtnl_addr_build_delete_request(made.get(), 0, to); }});
+       .build = [&](nl_msg** to) { return rtnl_addr_build_delete_request(object.get(), 0, to); }});
 }
 
 Result<std::vector<Route>> routes(Socket& socket) { return list_routes(socket, true); }
@@ -141,27 +141,27 @@ Result<std::vector<Neighbour>> neighbours(Socket& socket, const Link& link) {
 }
 
 Result<void> add_neighbour(Socket& socket, const Link& link, const Neighbour& neighbour) {
-  const auto made = own(rtnl_neigh_alloc());
+  const auto object = own(rtnl_neigh_alloc());
   const auto mac = own(nl_addr_build(AF_LLC, neighbour.mac.data(), sizeof(Mac)));
-  rtnl_neigh_set_ifindex(made.get(), link.index);
-  rtnl_neigh_set_dst(made.get(), to_libnl({neighbour.ip}).get());
-  rtnl_neigh_set_lladdr(made.get(), mac.get());
-  rtnl_neigh_set_state(made.get(), NUD_PERMANENT);
+  rtnl_neigh_set_ifindex(object.get(), link.index);
+  rtnl_neigh_set_dst(object.get(), to_libnl({neighbour.ip}).get());
+  rtnl_neigh_set_lladdr(object.get(), mac.get());
+  rtnl_neigh_set_state(object.get(), NUD_PERMANENT);
   const auto build = [&](nl_msg** to) {
-    return rtnl_neigh_build_add_request(made.get(), NLM_F_CREATE | NLM_F_REPLACE, to);
+    return rtnl_neigh_build_add_request(object.get(), NLM_F_CREATE | NLM_F_REPLACE, to);
   };
   return socket.send(
       {.what = "add neighbour " + ip_text(neighbour.ip) + " to " + link.name, .build = build});
 }
 
 Result<void> remove_neighbour(Socket& socket, const Link& link, Ip ip) {
-  const auto made = own(rtnl_neigh_alloc());
-  rtnl_neigh_set_ifindex(made.get(), link.index);
-  rtnl_neigh_set_dst(made.get(), to_libnl({ip}).get());
+  const auto object = own(rtnl_neigh_alloc());
+  rtnl_neigh_set_ifindex(object.get(), link.index);
+  rtnl_neigh_set_dst(object.get(), to_libnl({ip}).get());
   return socket.send(
       {.what = "remove neighbour " + ip_text(ip) + " from " + link.name,
-       .build = [&](nl_msg** to) { return rtnl_neigh_build_delete_request(made.get(), 0, to); },
-       .harmless = {ENOENT}});
+       .build = [&](nl_msg** to) { return rtnl_neigh_build_delete_request(object.get(), 0, to); },
+       .ignored_errors = {ENOENT}});
 }
 
 // The message is built by hand, because libnl has no setter for the port.

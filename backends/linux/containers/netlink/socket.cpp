@@ -59,8 +59,8 @@ int on_change(nl_msg* /*message*/, void* /*to*/) { return NL_OK; }
 Socket::Socket() : socket_(nl_socket_alloc(), nl_socket_free) { CHECK(socket_ != nullptr); }
 
 Result<Socket> Socket::open(Family family) {
-  Socket made;
-  nl_sock* const socket = made.socket_.get();
+  Socket opened;
+  nl_sock* const socket = opened.socket_.get();
   constexpr std::array kProtocols{NETLINK_ROUTE, NETLINK_SOCK_DIAG, NETLINK_NETFILTER};
   if (nl_connect(socket, kProtocols.at(static_cast<std::size_t>(family))) < 0) {
     return refuse(std::string("open a netlink socket: ") + strerror(errno));
@@ -70,7 +70,7 @@ Result<Socket> Socket::open(Family family) {
   for (const int option : {NETLINK_EXT_ACK, NETLINK_CAP_ACK}) {
     setsockopt(nl_socket_get_fd(socket), SOL_NETLINK, option, &on, sizeof on);
   }
-  return made;
+  return opened;
 }
 
 Result<void> Socket::send(const Request& request) {
@@ -89,7 +89,7 @@ Result<void> Socket::send(const Request& request) {
   while (status >= 0 && !answers.complete) status = nl_recvmsgs(socket_.get(), callbacks.get());
 
   if (status < 0) return refuse(request.what + ": " + nl_geterror(status));
-  const auto& harmless = request.harmless;
+  const auto& harmless = request.ignored_errors;
   if (answers.error == 0 || std::count(harmless.begin(), harmless.end(), answers.error) > 0) {
     return {};
   }

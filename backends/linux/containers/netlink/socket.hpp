@@ -33,7 +33,7 @@ class Socket {
     // Builds the message. Returns a libnl error code, or 0 on success.
     std::function<int(nl_msg**)> build;
     std::function<void(nl_msg*)> read;  // Called with each message of the answer. It may be empty.
-    std::initializer_list<int> harmless;  // The errno values that count as success.
+    std::initializer_list<int> ignored_errors;  // The errno values that count as success.
   };
   [[nodiscard]] Result<void> send(const Request& request);
 

@@ -17,10 +17,10 @@ Result<std::vector<TcpSocket>> tcp_sockets(TcpSocket::State state) {
   const auto add = [&](nl_msg* message) {
     idiagnl_msg* parsed = nullptr;
     if (idiagnl_msg_parse(nlmsg_hdr(message), &parsed) < 0) return;
-    const auto its = own(parsed);
-    all.push_back({.port = ntohs(idiagnl_msg_get_sport(its.get())),
-                   .inode = idiagnl_msg_get_inode(its.get()),
-                   .round_trip_us = idiagnl_msg_get_tcpinfo(its.get()).tcpi_rtt});
+    const auto entry = own(parsed);
+    all.push_back({.port = ntohs(idiagnl_msg_get_sport(entry.get())),
+                   .inode = idiagnl_msg_get_inode(entry.get()),
+                   .round_trip_us = idiagnl_msg_get_tcpinfo(entry.get()).tcpi_rtt});
   };
   // This older form of the request returns both IPv4 and IPv6 sockets in one pass over the kernel's
   // table.

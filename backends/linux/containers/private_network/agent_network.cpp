@@ -16,11 +16,11 @@ namespace meseta {
 
 namespace {
 
-constexpr std::chrono::seconds kNetworkTending(2);
+constexpr std::chrono::seconds kMaintenanceInterval(2);
 constexpr std::chrono::nanoseconds kProbeRound(services::PeerLiveness::kProbeInterval.ns);
 constexpr std::chrono::seconds kAdmissionWait(20);
 
-std::string obstacle_of_machine() {
+std::string machine_problem() {
   if (geteuid() != 0) return "its agent does not run as root";
   for (const int capability : {CAP_SYS_ADMIN, CAP_NET_ADMIN}) {
     if (prctl(PR_CAPBSET_READ, capability) != 1)
@@ -29,7 +29,7 @@ std::string obstacle_of_machine() {
   return system_program("nft").empty() ? "install nftables, and restart its agent" : "";
 }
 
-bool publishes(const services::NetworkUpdate& update) {
+bool publishes_ports(const services::NetworkUpdate& update) {
   return std::ranges::any_of(update.entries,
                              [](const auto& one) { return !one.published.empty(); });
 }
@@ -42,7 +42,7 @@ AgentNetwork::~AgentNetwork() { stop(); }
 
 void AgentNetwork::start(Options options) {
   options_ = std::move(options);
-  report_.problem = options_.obstacle.empty() ? obstacle_of_machine() : options_.obstacle;
+  report_.problem = options_.problem.empty() ? machine_problem() : options_.problem;
   if (!report_.problem.empty()) return;
   keeper_ = std::make_unique<private_network::RouterKeeper>(options_.work, options_.port);
   report_ = keeper_->report();
@@ -70,7 +70,7 @@ void AgentNetwork::receive(services::NetworkUpdate update) {
 void AgentNetwork::withdraw() {
   const std::scoped_lock lock(mutex_);
   updates_.clear();
-  withdraws_ = true;
+  withdraw_requested_ = true;
   received_.notify_all();
 }
 
@@ -90,13 +90,13 @@ void AgentNetwork::work() {
   std::vector<std::uint32_t> used = private_network::used_ports(options_.offered_ports);
   for (std::unique_lock lock(mutex_); !stopping_;) {
     const std::vector<services::NetworkUpdate> updates = std::exchange(updates_, {});
-    const bool withdraws = std::exchange(withdraws_, false);
+    const bool withdraws = std::exchange(withdraw_requested_, false);
     lock.unlock();
     {
       const std::scoped_lock keeping(keeper_mutex_);
       const bool tends = std::chrono::steady_clock::now() >= next_tending;
       if (withdraws) keeper_->withdraw();
-      const bool may_open_ports = std::ranges::any_of(updates, publishes);
+      const bool may_open_ports = std::ranges::any_of(updates, publishes_ports);
       if (tends || may_open_ports) {
         const auto before =
             std::exchange(used, private_network::used_ports(options_.offered_ports));
@@ -104,8 +104,8 @@ void AgentNetwork::work() {
                                                : private_network::lasting_ports(before, used));
       }
       if (!updates.empty()) keeper_->apply(updates);
-      if (tends) keeper_->tend();
-      if (tends) next_tending = std::chrono::steady_clock::now() + kNetworkTending;
+      if (tends) keeper_->maintain();
+      if (tends) next_tending = std::chrono::steady_clock::now() + kMaintenanceInterval;
       if (std::chrono::steady_clock::now() >= next_probe) {
         keeper_->probe();
         next_probe = std::chrono::steady_clock::now() + kProbeRound;
@@ -115,9 +115,9 @@ void AgentNetwork::work() {
     const bool is_slow = keeper_->is_slow();
     lock.lock();
     is_slow_ = is_slow;
-    if (std::exchange(report_, keeper_->report()) != report_) options_.reported();
+    if (std::exchange(report_, keeper_->report()) != report_) options_.on_report_changed();
     received_.wait_until(lock, std::min(next_tending, next_probe),
-                         [this] { return stopping_ || withdraws_ || !updates_.empty(); });
+                         [this] { return stopping_ || withdraw_requested_ || !updates_.empty(); });
   }
   const std::scoped_lock keeping(keeper_mutex_);
   keeper_->store();

@@ -35,9 +35,9 @@ class AgentNetwork {
     std::uint16_t port = 0;  // The UDP port of the tunnel.
     std::vector<Range> offered_ports;
     // The reason why the agent's flags rule out the private network, or empty if they do not.
-    std::string obstacle;
+    std::string problem;
     // Called whenever the result of report() has changed. The call comes from the network's thread.
-    std::function<void()> reported;
+    std::function<void()> on_report_changed;
   };
 
   AgentNetwork();
@@ -79,7 +79,7 @@ class AgentNetwork {
   std::vector<services::NetworkUpdate> updates_;
   services::NetworkReport report_;
   bool is_slow_ = false;
-  bool withdraws_ = false;
+  bool withdraw_requested_ = false;
   bool stopping_ = false;
   std::thread thread_;
 };

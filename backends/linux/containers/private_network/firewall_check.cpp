@@ -84,7 +84,7 @@ std::optional<Outside> find_outside(const std::vector<netlink::Route>& routes, I
       best = &one;
   }
   if (best == nullptr) return std::nullopt;
-  if (best->to.prefix == 0) return Outside{services::parse_ip(kOutsider), best->link};
+  if (best->to.prefix == 0) return Outside{services::parse_ip(kOutsideAddress), best->link};
   Ip ip = best->to.ip + 1;
   while (is_own_ip(services::ip_text(ip)) && ip < best->to.ip + 6) ++ip;
   return Outside{ip, best->link};
@@ -134,8 +134,8 @@ Words check_packet(Ip from, Ip to, std::uint32_t port_key) {
 // Adds a filter on `link` that makes packets from `outside.ip` appear to arrive on the outside
 // link. No instance can abuse this filter, because the router replaces the source address of
 // everything that it forwards.
-Result<void> receive_as_from(const Outside& outside, netlink::Socket& machine,
-                             const netlink::Link& link) {
+Result<void> spoof_ingress(const Outside& outside, netlink::Socket& machine,
+                           const netlink::Link& link) {
   constexpr int kSourceOffset = 12;
   const netlink::Filter wanted{.keys = {{{kSourceOffset, UINT32_MAX}, outside.ip}},
                                .action = netlink::Filter::Action::Receive,
@@ -194,11 +194,11 @@ std::vector<std::string> forward_chains_in(const std::string& listing) {
 }  // namespace
 
 std::string firewall_check_script() {
-  return "  define check_id = " + std::to_string(kCheckId) + "\n  define outsider = " + kOutsider +
-         kCheckChains;
+  return "  define check_id = " + std::to_string(kCheckId) +
+         "\n  define outsider = " + kOutsideAddress + kCheckChains;
 }
 
-Result<BlockedWays> check_firewall(const Router& router, Ip agent) {
+Result<BlockedDirections> check_firewall(const Router& router, Ip agent) {
   auto machine = netlink::Socket::open();
   TRY(machine);
   const auto link = netlink::get_link(*machine, router.link_name());
@@ -206,12 +206,12 @@ Result<BlockedWays> check_firewall(const Router& router, Ip agent) {
   const auto routes = netlink::routes(*machine);
   TRY(routes);
   const auto outside = find_outside(*routes, agent);
-  if (!outside) return BlockedWays();
+  if (!outside) return BlockedDirections();
   std::vector<Words> packets{check_packet(router.uplink(), outside->ip, kHttpsKey)};
   const Ip own = services::parse_ip(ip_towards(services::ip_text(outside->ip)));
   std::string unchecked;
   if (const auto port = router.first_open_port(); port && own != 0) {
-    const auto redirected = receive_as_from(*outside, *machine, *link);
+    const auto redirected = spoof_ingress(*outside, *machine, *link);
     redirected ? packets.push_back(check_packet(outside->ip, own, *port))
                : void(unchecked = redirected.error().message);
   }
@@ -221,15 +221,15 @@ Result<BlockedWays> check_firewall(const Router& router, Ip agent) {
       [&] { return send_to_machine(packets, link->mac.value_or(netlink::Mac())); }));
   const auto after = read_counts(link->name);
   TRY(after);
-  return BlockedWays{.outgoing = after->outgoing_entered > before->outgoing_entered &&
-                                 after->outgoing_passed == before->outgoing_passed,
-                     .incoming = after->incoming_entered > before->incoming_entered &&
-                                 after->incoming_passed == before->incoming_passed,
-                     .outsider = outside->ip,
-                     .why_unchecked = unchecked};
+  return BlockedDirections{.outgoing = after->outgoing_entered > before->outgoing_entered &&
+                                       after->outgoing_passed == before->outgoing_passed,
+                           .incoming = after->incoming_entered > before->incoming_entered &&
+                                       after->incoming_passed == before->incoming_passed,
+                           .outside_address = outside->ip,
+                           .why_unchecked = unchecked};
 }
 
-std::string firewall_fault(const BlockedWays& blocked, const std::string& chains,
+std::string firewall_fault(const BlockedDirections& blocked, const std::string& chains,
                            const std::string& link) {
   constexpr std::size_t kChainsMax = 3;
   std::vector<std::string> ways;
@@ -240,7 +240,7 @@ std::string firewall_fault(const BlockedWays& blocked, const std::string& chains
   return "the firewall blocks connections " + join_texts(ways, " and ") + "; let " +
          (suspects.empty() ? "it" : "its chain " + join_texts(suspects, " or ")) +
          " accept forwarded packets to and from the interface " + link + " (tested with " +
-         services::ip_text(blocked.outsider) + ")";
+         services::ip_text(blocked.outside_address) + ")";
 }
 
 }  // namespace meseta::private_network

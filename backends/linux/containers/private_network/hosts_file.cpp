@@ -160,14 +160,14 @@ Result<void> confine_hosts_file(const std::string& path) {
             "size=64m,nr_inodes=64,mode=700") != 0) {
     return failure();
   }
-  Result<void> made = write_durably(copy, read_file(path).value_or(""));
-  if (made && (chmod(copy.c_str(), 0644) != 0 ||
-               mount(copy.c_str(), path.c_str(), nullptr, MS_BIND, nullptr) != 0)) {
-    made = Result<void>(failure());
+  Result<void> confined = write_durably(copy, read_file(path).value_or(""));
+  if (confined && (chmod(copy.c_str(), 0644) != 0 ||
+                   mount(copy.c_str(), path.c_str(), nullptr, MS_BIND, nullptr) != 0)) {
+    confined = Result<void>(failure());
   }
   umount2(folder.c_str(), MNT_DETACH | UMOUNT_NOFOLLOW);
   rmdir(folder.c_str());
-  return made;
+  return confined;
 }
 
 void follow_hosts_file_of(const std::string& process, const std::string& path) {

@@ -11,9 +11,11 @@ namespace meseta::private_network {
 
 namespace {
 
-constexpr const char* kForwardsForUs = "2";
+constexpr const char* kEnabledByMeseta = "2";
 
-std::string forwarding_of(const std::string& link) { return "ipv4/conf/" + link + "/forwarding"; }
+std::string forwarding_sysctl(const std::string& link) {
+  return "ipv4/conf/" + link + "/forwarding";
+}
 
 bool leads_to_router(const netlink::Link& link) {
   constexpr std::size_t kRouterLinkBytes = 14;
@@ -29,8 +31,8 @@ Result<std::vector<GuardedLink>> links_to_guard(netlink::Socket& machine) {
   TRY(links);
   for (const netlink::Link& link : *links) {
     if (link.loopback || leads_to_router(link)) continue;
-    const auto value = network_setting(forwarding_of(link.name));
-    if (value == "0" || value == kForwardsForUs)
+    const auto value = network_setting(forwarding_sysctl(link.name));
+    if (value == "0" || value == kEnabledByMeseta)
       guarded.push_back({link.index, link.name, link.is_bridge});
   }
   return guarded;
@@ -56,19 +58,19 @@ std::string guard_script(const std::vector<GuardedLink>& links) {
 Result<void> start_forwarding(const std::vector<GuardedLink>& links, const std::string& own_link) {
   for (const GuardedLink& link : links) {
     // A link can be removed at any time, so a failure counts only if the link still exists.
-    if (network_setting(forwarding_of(link.name)) != "0") continue;
-    const auto set = set_network_setting(forwarding_of(link.name), kForwardsForUs);
-    if (network_setting(forwarding_of(link.name))) TRY(set);
+    if (network_setting(forwarding_sysctl(link.name)) != "0") continue;
+    const auto set = set_network_setting(forwarding_sysctl(link.name), kEnabledByMeseta);
+    if (network_setting(forwarding_sysctl(link.name))) TRY(set);
   }
-  if (network_setting(forwarding_of(own_link)) == "1") return {};
-  return set_network_setting(forwarding_of(own_link), "1");
+  if (network_setting(forwarding_sysctl(own_link)) == "1") return {};
+  return set_network_setting(forwarding_sysctl(own_link), "1");
 }
 
 void stop_forwarding(netlink::Socket& machine) {
   const auto links = netlink::links(machine).value_or(std::vector<netlink::Link>());
   if (std::ranges::any_of(links, leads_to_router)) return;
   for (const GuardedLink& link : links_to_guard(machine).value_or(std::vector<GuardedLink>()))
-    static_cast<void>(set_network_setting(forwarding_of(link.name), "0"));
+    static_cast<void>(set_network_setting(forwarding_sysctl(link.name), "0"));
 }
 
 }  // namespace meseta::private_network

@@ -37,25 +37,25 @@ void MachineChecks::check_set_up(Router& router, const RouterTable& table) {
   const Ip agent = table.own_endpoint().ip;
   const auto check = [&] {
     const auto found = check_firewall(router, agent);
-    return found ? *found : BlockedWays{.why_unchecked = found.error().message};
+    return found ? *found : BlockedDirections{.why_unchecked = found.error().message};
   };
-  BlockedWays blocked = check();
+  BlockedDirections blocked = check();
   if (blocked.count() > 0) {
     // Restore the rules and check again, because the firewall may have just been reloaded. This
     // also gives a slow kernel a second chance.
-    static_cast<void>(router.mend());
+    static_cast<void>(router.repair_firewall());
     resolver_misses_ = 0;
-    query_of_machine_ = Descriptor();
+    machine_query_ = Descriptor();
     blocked = check();
   }
-  if (blocked.count() > blocked_ways_ && router.join_trusted_zone()) {
-    const BlockedWays before = std::exchange(blocked, check());
+  if (blocked.count() > blocked_directions_ && router.join_trusted_zone()) {
+    const BlockedDirections before = std::exchange(blocked, check());
     if (blocked.count() == before.count()) router.leave_trusted_zone();
   }
-  blocked_ways_ = blocked.count();
+  blocked_directions_ = blocked.count();
   why_unchecked_ = blocked.why_unchecked;
   firewall_.clear();
-  if (blocked_ways_ > 0) {
+  if (blocked_directions_ > 0) {
     firewall_ = firewall_fault(blocked, run_tool({"nft", "list", "chains"}).value_or(""),
                                router.link_name());
   }
@@ -71,15 +71,15 @@ void MachineChecks::check_set_up(Router& router, const RouterTable& table) {
 }
 
 void MachineChecks::check_resolver(const Router& router, const services::IpRange& range) {
-  const bool is_missed = has_dns_answer(query_of_machine_) && !has_dns_answer(query_of_router_);
+  const bool is_missed = has_dns_answer(machine_query_) && !has_dns_answer(router_query_);
   resolver_misses_ = is_missed ? std::min(resolver_misses_ + 1, kResolverMissesMax) : 0;
   const HostResolver resolver = HostResolver::read();
   name_server_ = resolver.own_servers.front();
   is_relayed_ = needs_relay(resolver, range);
   const std::string of_instances = is_relayed_ ? services::ip_text(range.gateway()) : name_server_;
-  query_of_machine_ = *ask_name_server(name_server_);
+  machine_query_ = *ask_name_server(name_server_);
   auto asked = router.inside().run([&] { return ask_name_server(of_instances); });
-  query_of_router_ = asked ? *std::move(asked) : Descriptor();
+  router_query_ = asked ? *std::move(asked) : Descriptor();
 }
 
 std::vector<std::string> MachineChecks::faults() const {

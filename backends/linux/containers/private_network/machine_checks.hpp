@@ -30,13 +30,13 @@ class MachineChecks {
   std::string firewall_;
   // The number of blocked directions at the last check. The trusted zone of firewalld is tried only
   // when this number increases.
-  int blocked_ways_ = 0;
+  int blocked_directions_ = 0;
   std::string why_unchecked_;
   std::string overlap_;
   bool is_relayed_ = false;
   std::string name_server_;  // The address of the machine's first name server.
-  Descriptor query_of_machine_;
-  Descriptor query_of_router_;
+  Descriptor machine_query_;
+  Descriptor router_query_;
   // The number of consecutive checks in which the machine got a DNS answer but the router did not.
   int resolver_misses_ = 0;
 };

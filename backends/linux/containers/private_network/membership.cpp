@@ -44,11 +44,12 @@ netlink::Mac mac_of_end(Ip address, bool in_router) {
 
 }  // namespace
 
-std::optional<Membership> Membership::in(const std::string& folder) {
+std::optional<Membership> Membership::read(const std::string& folder) {
   std::istringstream words(read_file(folder + kMembershipFile).value_or(""));
-  Membership its;
-  words >> its.router >> its.space >> its.hostname >> its.address >> its.gateway >> its.mtu;
-  return words ? std::optional(its) : std::nullopt;
+  Membership membership;
+  words >> membership.router >> membership.space >> membership.hostname >> membership.address >>
+      membership.gateway >> membership.mtu;
+  return words ? std::optional(membership) : std::nullopt;
 }
 
 Result<void> Membership::store(const ContainerPlan::Network& network, const std::string& resolver,
@@ -117,25 +118,26 @@ Result<void> Membership::connect(const std::string& folder) const {
   const auto routes = netlink::routes(*inner);
   TRY(routes);
   if (std::ranges::count(*routes, gateway, &netlink::Route::gateway) > 0) return {};
-  auto outer = NetworkNamespace::open(router).and_then(
-      [](const NetworkNamespace& its) { return its.run([] { return netlink::Socket::open(); }); });
+  auto outer = NetworkNamespace::open(router).and_then([](const NetworkNamespace& netns) {
+    return netns.run([] { return netlink::Socket::open(); });
+  });
   TRY(outer);
   // Remove the link that an agent may have left if it was killed while connecting the container.
   TRY(remove_link_named(*inner, kInnerLink));
   TRY(netlink::add_veth(*outer, {outer_link(address), kInnerLink, container->descriptor()}));
-  const auto theirs = netlink::get_link(*outer, outer_link(address));
-  TRY(theirs);
+  const auto router_end = netlink::get_link(*outer, outer_link(address));
+  TRY(router_end);
   const auto own = netlink::get_link(*inner, kInnerLink);
   TRY(own);
   const auto loopback = netlink::get_link(*inner, "lo");
   TRY(loopback);
   const netlink::Mac their_mac = mac_of_end(address, true);
   const netlink::Mac own_mac = mac_of_end(address, false);
-  TRY(netlink::change_link(*outer, *theirs, {.mac = their_mac, .mtu = mtu, .up = true}));
+  TRY(netlink::change_link(*outer, *router_end, {.mac = their_mac, .mtu = mtu, .up = true}));
   TRY(netlink::change_link(*inner, *own, {.mac = own_mac, .mtu = mtu, .up = true}));
   TRY(netlink::change_link(*inner, *loopback, {.up = true}));
-  TRY(netlink::add_route(*outer, {.to = {address}, .link = theirs->index}));
-  TRY(netlink::add_neighbour(*outer, *theirs, {address, own_mac}));
+  TRY(netlink::add_route(*outer, {.to = {address}, .link = router_end->index}));
+  TRY(netlink::add_neighbour(*outer, *router_end, {address, own_mac}));
   TRY(netlink::add_address(*inner, *own, {address}));
   TRY(netlink::add_neighbour(*inner, *own, {gateway, their_mac}));
   return netlink::add_route(*inner, {.to = {0, 0}, .link = own->index, .gateway = gateway});
@@ -144,10 +146,10 @@ Result<void> Membership::connect(const std::string& folder) const {
 // The veth pair is removed through the container's end. The router's end is named after the
 // address, so it may belong to another container if this container's connection was refused.
 Result<void> Membership::disconnect(const std::string& folder) {
-  if (!in(folder)) return {};
+  if (!read(folder)) return {};
   auto inner = NetworkNamespace::open(NetworkFolder(folder).namespace_path())
-                   .and_then([](const NetworkNamespace& its) {
-                     return its.run([] { return netlink::Socket::open(); });
+                   .and_then([](const NetworkNamespace& netns) {
+                     return netns.run([] { return netlink::Socket::open(); });
                    });
   return inner ? remove_link_named(*inner, kInnerLink) : Result<void>();
 }

@@ -24,7 +24,7 @@ struct Membership {
 
   // Reads the Membership from a network's `folder`. Returns nothing if that network is not part of
   // the private network.
-  [[nodiscard]] static std::optional<Membership> in(const std::string& folder);
+  [[nodiscard]] static std::optional<Membership> read(const std::string& folder);
   // Stores this Membership in the network's folder, and writes the container's files for /etc
   // there. `resolver` is the default text of resolv.conf, and `names` are the lines of /etc/hosts
   // for the services that the container can see.

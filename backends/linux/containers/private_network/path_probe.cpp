@@ -33,22 +33,22 @@ Result<Descriptor> open_echo_socket(Ip own) {
   // This is ICMP_FILTER from linux/icmp.h. That header cannot be included, because it conflicts
   // with libc's headers.
   constexpr int kIcmpFilter = 1;
-  Descriptor made(socket(AF_INET, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_ICMP));
+  Descriptor opened(socket(AF_INET, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_ICMP));
   const std::uint32_t unwanted = ~(1U << ICMP_ECHOREPLY);
-  setsockopt(made.get(), SOL_RAW, kIcmpFilter, &unwanted, sizeof unwanted);
+  setsockopt(opened.get(), SOL_RAW, kIcmpFilter, &unwanted, sizeof unwanted);
   // Use large buffers, because requests to a machine that is down stay in the send buffer and must
   // not block further requests.
   constexpr int kBufferBytes = 4 << 20;
   for (const int buffer : {SO_SNDBUFFORCE, SO_RCVBUFFORCE})
-    setsockopt(made.get(), SOL_SOCKET, buffer, &kBufferBytes, sizeof kBufferBytes);
+    setsockopt(opened.get(), SOL_SOCKET, buffer, &kBufferBytes, sizeof kBufferBytes);
   // The requests must ignore the route's MTU, because that limit was itself derived from earlier
   // answers.
   constexpr int kProbing = IP_PMTUDISC_PROBE;
-  setsockopt(made.get(), SOL_IP, IP_MTU_DISCOVER, &kProbing, sizeof kProbing);
+  setsockopt(opened.get(), SOL_IP, IP_MTU_DISCOVER, &kProbing, sizeof kProbing);
   const sockaddr_in address = socket_address(own);
-  if (bind(made.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
+  if (bind(opened.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
     return refuse("cannot open a raw socket");
-  return made;
+  return opened;
 }
 
 }  // namespace

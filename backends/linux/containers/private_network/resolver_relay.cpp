@@ -23,20 +23,20 @@ constexpr std::uint16_t kDnsPort = 53;
 constexpr std::size_t kDnsHeaderBytes = 12;
 constexpr std::size_t kDnsQueryBytesMax = 4'096;
 constexpr std::size_t kDnsAnswerBytesMax = 65'536;
-constexpr std::chrono::seconds kNameServerPatience(2);
-constexpr std::chrono::seconds kLastNameServerPatience(10);
+constexpr std::chrono::seconds kNameServerTimeout(2);
+constexpr std::chrono::seconds kLastNameServerTimeout(10);
 constexpr int kRelayTickMs = 250;
 
 Result<Descriptor> listen_for_dns(services::Ip ip, int type) {
-  Descriptor made(socket(AF_INET, type | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  Descriptor listener(socket(AF_INET, type | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
   const int on = 1;
-  setsockopt(made.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+  setsockopt(listener.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
   const sockaddr_in address{
       .sin_family = AF_INET, .sin_port = htons(kDnsPort), .sin_addr = {htonl(ip)}};
-  if (bind(made.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
-      (type == SOCK_STREAM && listen(made.get(), SOMAXCONN) != 0))
+  if (bind(listener.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
+      (type == SOCK_STREAM && listen(listener.get(), SOMAXCONN) != 0))
     return refuse(std::string("listen for DNS in the router: ") + strerror(errno));
-  return made;
+  return listener;
 }
 
 // A RelayedStream copies one direction of a TCP connection.
@@ -44,12 +44,12 @@ struct RelayedStream {
   std::string unsent;
   bool has_ended = false;
 
-  [[nodiscard]] short wanted_of_source() const { return unsent.empty() && !has_ended ? POLLIN : 0; }
-  [[nodiscard]] short wanted_of_target() const { return unsent.empty() ? 0 : POLLOUT; }
+  [[nodiscard]] short source_events() const { return unsent.empty() && !has_ended ? POLLIN : 0; }
+  [[nodiscard]] short target_events() const { return unsent.empty() ? 0 : POLLOUT; }
 
   // Copies available data from `source` to `target` without blocking. Returns false after an error.
   bool pass(const Descriptor& source, const Descriptor& target) {
-    if (wanted_of_source() != 0) {
+    if (source_events() != 0) {
       unsent.resize(kDnsQueryBytesMax);
       const ssize_t bytes = recv(source.get(), unsent.data(), unsent.size(), 0);
       if (bytes < 0 && errno != EAGAIN) return false;
@@ -75,7 +75,7 @@ void end_oldest_of_busiest(std::list<Request>& all) {
 
 // Returns the poll() entry for `socket`. If no events are wanted, the socket is left out, because
 // poll() would still report a hang-up for it.
-pollfd wish_for(const Descriptor& socket, int events) {
+pollfd poll_entry(const Descriptor& socket, int events) {
   return {events == 0 ? -1 : socket.get(), static_cast<short>(events), 0};
 }
 
@@ -97,11 +97,11 @@ Descriptor connect_to_name_server(const std::string& address, int type) {
   const addrinfo wanted{.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV, .ai_socktype = type};
   addrinfo* found = nullptr;
   if (getaddrinfo(address.c_str(), "53", &wanted, &found) != 0) return Descriptor();
-  Descriptor made(socket(found->ai_family, type | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  Descriptor connection(socket(found->ai_family, type | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
   const bool is_begun =
-      connect(made.get(), found->ai_addr, found->ai_addrlen) == 0 || errno == EINPROGRESS;
+      connect(connection.get(), found->ai_addr, found->ai_addrlen) == 0 || errno == EINPROGRESS;
   freeaddrinfo(found);
-  return is_begun ? std::move(made) : Descriptor();
+  return is_begun ? std::move(connection) : Descriptor();
 }
 
 struct ResolverRelay::Query {
@@ -147,7 +147,7 @@ ResolverRelay::~ResolverRelay() {
 
 const std::vector<std::string>& ResolverRelay::servers() {
   if (Clock::now() < servers_until_) return servers_;
-  servers_until_ = Clock::now() + kLastNameServerPatience;
+  servers_until_ = Clock::now() + kLastNameServerTimeout;
   servers_ = HostResolver::read().own_servers;
   answering_ = 0;
   return servers_;
@@ -159,7 +159,7 @@ bool ResolverRelay::ask_next_server(Query& query) {
     query.server = (query.tries++ == 0 ? answering_ : query.server + 1) % all.size();
     query.socket = connect_to_name_server(all[query.server], SOCK_DGRAM);
     query.deadline =
-        Clock::now() + (query.tries < all.size() ? kNameServerPatience : kLastNameServerPatience);
+        Clock::now() + (query.tries < all.size() ? kNameServerTimeout : kLastNameServerTimeout);
     if (send(query.socket.get(), query.message.data(), query.message.size(), 0) >= 0) return true;
   }
   // No server has answered. Turn the query into a SERVFAIL response, so that the client tries its
@@ -171,7 +171,7 @@ bool ResolverRelay::ask_next_server(Query& query) {
   return false;
 }
 
-void ResolverRelay::take_query() {
+void ResolverRelay::receive_query() {
   Query query{.message = std::string(kDnsQueryBytesMax, '\0')};
   socklen_t size = sizeof query.client;
   const ssize_t bytes = recvfrom(datagrams_.get(), query.message.data(), query.message.size(), 0,
@@ -194,7 +194,7 @@ bool ResolverRelay::advance(Query& query, bool is_readable) {
   return false;
 }
 
-void ResolverRelay::take_connection() {
+void ResolverRelay::accept_connection() {
   sockaddr_in client{};
   socklen_t size = sizeof client;
   Descriptor accepted(accept4(listener_.get(), reinterpret_cast<sockaddr*>(&client), &size,
@@ -207,7 +207,7 @@ void ResolverRelay::take_connection() {
   connections_.push_back({client,
                           std::move(accepted),
                           std::move(server),
-                          Clock::now() + 3 * kLastNameServerPatience,
+                          Clock::now() + 3 * kLastNameServerTimeout,
                           {},
                           {}});
 }
@@ -221,22 +221,22 @@ bool ResolverRelay::advance(Connection& connection) {
 
 void ResolverRelay::run() {
   for (;;) {
-    std::vector<pollfd> all{wish_for(stopped_, POLLIN), wish_for(datagrams_, POLLIN),
-                            wish_for(listener_, POLLIN)};
+    std::vector<pollfd> all{poll_entry(stopped_, POLLIN), poll_entry(datagrams_, POLLIN),
+                            poll_entry(listener_, POLLIN)};
     std::size_t next = all.size();
-    for (const Query& query : queries_) all.push_back(wish_for(query.socket, POLLIN));
+    for (const Query& query : queries_) all.push_back(poll_entry(query.socket, POLLIN));
     for (const Connection& one : connections_) {
       all.push_back(
-          wish_for(one.accepted, one.queries.wanted_of_source() | one.answers.wanted_of_target()));
+          poll_entry(one.accepted, one.queries.source_events() | one.answers.target_events()));
       all.push_back(
-          wish_for(one.server, one.answers.wanted_of_source() | one.queries.wanted_of_target()));
+          poll_entry(one.server, one.answers.source_events() | one.queries.target_events()));
     }
     poll(all.data(), all.size(), all.size() == next ? -1 : kRelayTickMs);
     if (all[0].revents != 0) return;
     queries_.remove_if([&](Query& query) { return !advance(query, all[next++].revents != 0); });
     connections_.remove_if([](Connection& one) { return !advance(one); });
-    if (all[1].revents != 0) take_query();
-    if (all[2].revents != 0) take_connection();
+    if (all[1].revents != 0) receive_query();
+    if (all[2].revents != 0) accept_connection();
   }
 }
 

@@ -55,8 +55,8 @@ class ResolverRelay {
   ResolverRelay(services::Ip gateway, Descriptor datagrams, Descriptor listener);
 
   void run();
-  void take_query();
-  void take_connection();
+  void receive_query();
+  void accept_connection();
   // These three functions return false when the query or connection has ended.
   [[nodiscard]] bool ask_next_server(Query& query);
   [[nodiscard]] bool advance(Query& query, bool is_readable);

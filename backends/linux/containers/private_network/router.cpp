@@ -98,7 +98,8 @@ void change_trusted_zone(const std::string& change) {
   static_cast<void>(run_tool({"firewall-cmd", "--zone=trusted", change, "--permanent"}));
 }
 
-std::string set_line(const char* name, const char* type, const std::vector<std::string>& elements) {
+std::string nft_set_line(const char* name, const char* type,
+                         const std::vector<std::string>& elements) {
   return std::string("  set ") + name + " { type " + type + ";" +
          (elements.empty() ? "" : " elements = { " + join_texts(elements, ", ") + " }") + " }\n";
 }
@@ -142,11 +143,11 @@ Result<void> Router::open_namespace() {
   if (mkdir(folder_.c_str(), 0700) != 0 && errno != EEXIST)
     return refuse("make " + folder_ + ": " + strerror(errno));
   for (const std::string& file : {namespace_path(), folder_ + kUplinkFile}) ::unlink(file.c_str());
-  auto made = NetworkNamespace::make();
-  TRY(made);
-  TRY(made->run(set_router_settings));
-  TRY(made->keep_at(namespace_path()));
-  inside_.emplace(*std::move(made));
+  auto created = NetworkNamespace::make();
+  TRY(created);
+  TRY(created->run(set_router_settings));
+  TRY(created->keep_at(namespace_path()));
+  inside_.emplace(*std::move(created));
   return {};
 }
 
@@ -193,7 +194,7 @@ Result<void> Router::make_uplink(const services::IpRange& range) {
   return write_durably(folder_ + kUplinkFile, services::ip_text(*ip));
 }
 
-Result<void> Router::make(const services::IpRange& range, Ip own) {
+Result<void> Router::create(const services::IpRange& range, Ip own) {
   if (own == 0)
     return refuse("the masters' --private-network-range has no free addresses for this agent");
   ports_.reset();
@@ -230,9 +231,10 @@ std::string Router::machine_script(const Ports& ports) const {
   const std::string table = "table ip " + link_name();
   return "define router = " + services::ip_text(uplink_) + "\ndefine link = \"" + link_name() +
          "\"\n" + table + "\ndelete " + table + "\n" + table + " {\n" +
-         set_line("open", "inet_proto . inet_service", elements(ports.open, port_element)) +
-         set_line("loopback", "inet_proto . inet_service", elements(ports.loopback, port_element)) +
-         set_line("daemons", "inet_service", elements(ports.of_daemons, number)) + kMachineChains +
+         nft_set_line("open", "inet_proto . inet_service", elements(ports.open, port_element)) +
+         nft_set_line("loopback", "inet_proto . inet_service",
+                      elements(ports.loopback, port_element)) +
+         nft_set_line("daemons", "inet_service", elements(ports.daemons, number)) + kMachineChains +
          guard_script(guarded_) + firewall_check_script() + "}\n";
 }
 
@@ -241,7 +243,7 @@ Result<void> Router::load_machine_table(const Ports& ports) {
   const auto has_udp = [](const auto& keys) { return keys.upper_bound(UINT16_MAX) != keys.end(); };
   const bool publishes_udp = has_udp(ports.open) || has_udp(ports.loopback);
   if (std::exchange(has_had_udp_, publishes_udp) || publishes_udp)
-    forget_misled_flows(ports, uplink_);
+    remove_stale_flows(ports, uplink_);
   return {};
 }
 
@@ -284,18 +286,19 @@ Result<void> Router::set_ports(const Ports& ports) {
   return {};
 }
 
-Result<void> Router::mend() {
+Result<void> Router::repair_firewall() {
   auto machine = netlink::Socket::open();
   TRY(machine);
   TRY(check_uplink(*machine));
   if (!ports_) return {};
   const std::optional<std::uint32_t> generation = netlink::firewall_generation();
-  if (generation && generation == mended_) return guard_links(*machine, *ports_, false);
+  if (generation && generation == verified_generation_)
+    return guard_links(*machine, *ports_, false);
   const auto rules = run_tool({"nft", "list", "chain", "ip", link_name(), "postrouting"});
   TRY(guard_links(*machine, *ports_, rules.value_or("").find("masquerade") == std::string::npos));
   const Result<bool> are_placed = place_forward_rules();
   TRY(are_placed);
-  if (*are_placed) mended_ = generation;
+  if (*are_placed) verified_generation_ = generation;
   return {};
 }
 
@@ -340,7 +343,7 @@ void Router::remove() {
   // forwarding is on.
   if (auto machine = netlink::Socket::open()) stop_forwarding(*machine);
   static_cast<void>(run_tool({"nft", "delete", "table", "ip", link_name()}));
-  if (std::exchange(has_had_udp_, false)) forget_misled_flows({}, uplink_);
+  if (std::exchange(has_had_udp_, false)) remove_stale_flows({}, uplink_);
   if (const auto kept = NetworkNamespace::open(namespace_path()))
     static_cast<void>(kept->run(remove_links));
   inside_.reset();

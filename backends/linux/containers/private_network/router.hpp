@@ -43,7 +43,7 @@ class Router {
     // PublishedPort::key().
     std::set<std::uint32_t> open;
     std::set<std::uint32_t> loopback;
-    std::set<std::uint16_t> of_daemons;
+    std::set<std::uint16_t> daemons;
 
     friend bool operator==(const Ports&, const Ports&) = default;
   };
@@ -57,10 +57,10 @@ class Router {
 
   // Creates the parts of the router that are missing. `own` is the router's address in the private
   // network.
-  [[nodiscard]] Result<void> make(const services::IpRange& range, Ip own);
-  [[nodiscard]] bool is_made() const { return inside_.has_value(); }
+  [[nodiscard]] Result<void> create(const services::IpRange& range, Ip own);
+  [[nodiscard]] bool is_created() const { return inside_.has_value(); }
   [[nodiscard]] std::string link_name() const { return kRouterLinkPrefix + id_; }
-  // The functions below, up to but not including remove(), require a successful call of make().
+  // The functions below, up to but not including remove(), require a successful call of create().
   [[nodiscard]] Ip uplink() const { return uplink_; }  // Returns the router's address on up0.
   // Returns the address of the machine's end of up0.
   [[nodiscard]] Ip machine_end() const { return uplink_ - 1; }
@@ -69,7 +69,7 @@ class Router {
   [[nodiscard]] Result<void> set_ports(const Ports& ports);
   // Restores Meseta's rules in the machine's firewall, which other programs can reload. Fails if
   // the link to the machine is damaged, or if a rule cannot be added.
-  [[nodiscard]] Result<void> mend();
+  [[nodiscard]] Result<void> repair_firewall();
   // Puts the machine's link to the router into firewalld's zone `trusted`, if firewalld is running
   // and the link has no zone. Returns true if it did so.
   [[nodiscard]] bool join_trusted_zone() const;
@@ -105,8 +105,8 @@ class Router {
   bool has_had_udp_ = false;
   // The links for which Meseta's table on the machine restricts forwarding (link_forwarding.hpp).
   std::vector<GuardedLink> guarded_;
-  // The value of firewall_generation() at which mend() last verified the rules.
-  std::optional<std::uint32_t> mended_;
+  // The value of firewall_generation() at which repair_firewall() last verified the rules.
+  std::optional<std::uint32_t> verified_generation_;
 };
 
 }  // namespace meseta::private_network

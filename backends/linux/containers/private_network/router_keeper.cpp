@@ -16,7 +16,7 @@ namespace {
 constexpr const char* kRouterTableFile = "/table";
 constexpr const char* kOpenedPortsFile = "/ports";
 constexpr const char* kSilentAgentsFile = "/silent";
-constexpr int kTendingsPerCheck = 5;
+constexpr int kRoundsPerCheck = 5;
 
 }  // namespace
 
@@ -42,14 +42,14 @@ RouterKeeper::RouterKeeper(const std::string& work, std::uint16_t port)
   report_.router = table_.own_router();
   report_.key = tunnel_.public_key().value_or("");
   mtu_ = private_mtu(table_.own_endpoint().ip);
-  is_open_ = router_.make(table_.terms().range, table_.own_router()) && start_relay();
+  is_open_ = router_.create(table_.terms().range, table_.own_router()) && start_relay();
 }
 
 std::set<std::string> RouterKeeper::spaces_with_members() const {
   std::set<std::string> spaces;
   std::error_code error;
   for (const auto& folder : std::filesystem::directory_iterator(kNetworkFolders, error)) {
-    const auto member = Membership::in(folder.path());
+    const auto member = Membership::read(folder.path());
     if (member && member->router == router_.namespace_path()) spaces.insert(member->space);
   }
   return spaces;
@@ -57,24 +57,24 @@ std::set<std::string> RouterKeeper::spaces_with_members() const {
 
 // Returns the full update `whole`, changed so that it keeps the namespaces that still have
 // instances on this machine. A master that has lost its registry does not know these namespaces.
-services::NetworkUpdate RouterKeeper::sparing_members(services::NetworkUpdate whole) {
+services::NetworkUpdate RouterKeeper::retain_running(services::NetworkUpdate whole) {
   std::set<std::string> spaces = spaces_with_members();
   for (const services::NetworkEntry& entry : whole.entries) spaces.erase(entry.space);
-  spared_.clear();
+  retained_.clear();
   for (const services::NetworkEntry& entry : table_.as_update().entries) {
-    if (spaces.contains(entry.space)) spared_[entry.key()] = entry.space;
+    if (spaces.contains(entry.space)) retained_[entry.key()] = entry.space;
   }
   for (const std::string& space : whole.kept_namespaces)
-    std::erase_if(spared_, [&](const auto& one) { return one.second == space; });
+    std::erase_if(retained_, [&](const auto& one) { return one.second == space; });
   whole.kept_namespaces.insert(whole.kept_namespaces.end(), spaces.begin(), spaces.end());
   return whole;
 }
 
-void RouterKeeper::drop_spared() {
-  if (spared_.empty()) return;
+void RouterKeeper::drop_retained() {
+  if (retained_.empty()) return;
   const std::set<std::string> spaces = spaces_with_members();
   services::NetworkUpdate update{.revision = table_.revision(), .settings = table_.terms()};
-  for (const auto& [key, space] : spared_) {
+  for (const auto& [key, space] : retained_) {
     if (!spaces.contains(space)) update.removed.push_back(key);
   }
   if (!update.removed.empty()) apply({&update, 1});
@@ -83,15 +83,15 @@ void RouterKeeper::drop_spared() {
 void RouterKeeper::apply(std::span<const services::NetworkUpdate> updates) {
   RouterTable::Change change;
   for (const services::NetworkUpdate& update : updates) {
-    table_.apply(update.is_full_table ? sparing_members(update) : update, change);
-    for (const services::NetworkEntry& entry : update.entries) spared_.erase(entry.key());
-    for (const std::string& key : update.removed) spared_.erase(key);
+    table_.apply(update.is_full_table ? retain_running(update) : update, change);
+    for (const services::NetworkEntry& entry : update.entries) retained_.erase(entry.key());
+    for (const std::string& key : update.removed) retained_.erase(key);
   }
   is_stored_ = false;
-  follow(std::move(change));
+  apply_change(std::move(change));
 }
 
-void RouterKeeper::follow(RouterTable::Change change) {
+void RouterKeeper::apply_change(RouterTable::Change change) {
   if (table_.empty()) {
     relay_ = nullptr;
     checks_ = {};
@@ -114,29 +114,29 @@ void RouterKeeper::follow(RouterTable::Change change) {
   if (changed) forget_flows(change.withdrawn, {"-p", "udp"});
   // Check immediately, so that the report that confirms a new port also says whether the port can
   // be reached.
-  if (changed && (change.whole || tendings_until_check_ == 0)) check_machine();
+  if (changed && (change.whole || rounds_until_check_ == 0)) check_machine();
 }
 
 void RouterKeeper::withdraw() {
   table_ = {};
-  spared_.clear();
-  follow({});
+  retained_.clear();
+  apply_change({});
 }
 
 void RouterKeeper::check_machine() {
-  tendings_until_check_ = kTendingsPerCheck;
+  rounds_until_check_ = kRoundsPerCheck;
   checks_.check_set_up(router_, table_);
   report_.faults = checks_.faults();
   report_.why_unchecked = checks_.why_unchecked();
 }
 
-void RouterKeeper::follow_resolver() {
+void RouterKeeper::update_resolver() {
   if (!start_relay()) return;
   const std::string text = resolver_text(table_.terms().range);
   if (std::exchange(resolver_, text) == text) return;
   std::error_code error;
   for (const auto& folder : std::filesystem::directory_iterator(kNetworkFolders, error)) {
-    const auto member = Membership::in(folder.path());
+    const auto member = Membership::read(folder.path());
     if (member && member->router == router_.namespace_path())
       Membership::update_resolver(folder.path(), text);
   }
@@ -154,7 +154,7 @@ Result<void> RouterKeeper::start_relay() {
 
 Result<void> RouterKeeper::change_router(const RouterTable::Change& change) {
   if (change.whole) {
-    TRY(router_.make(table_.terms().range, table_.own_router()));
+    TRY(router_.create(table_.terms().range, table_.own_router()));
     store();
     TRY(start_relay());
     mtu_ = private_mtu(table_.own_endpoint().ip);
@@ -164,41 +164,41 @@ Result<void> RouterKeeper::change_router(const RouterTable::Change& change) {
   // Update the tunnel first, because a new instance needs its route before connections are sent to
   // it. A failure of the tunnel is returned only at the end, so that it cannot keep outdated rules
   // in force.
-  Result<void> routed = tunnel_.follow(table_, change);
+  Result<void> routed = tunnel_.apply_change(table_, change);
   TRY(router_.load(change.whole ? table_.whole_script(machine_address()) : change.script));
   TRY(open_ports());
-  TRY(rename(change));
+  TRY(update_hosts_files(change));
   return routed;
 }
 
 Result<void> RouterKeeper::open_ports() {
-  Router::Ports ports{.of_daemons = table_.daemon_ports()};
+  Router::Ports ports{.daemons = table_.daemon_ports()};
   for (const services::PublishedPort& one : table_.published()) {
     if (std::ranges::binary_search(report_.used_ports, one.key())) continue;
     (one.loopback ? ports.loopback : ports.open).insert(one.key());
   }
   // Add this agent's own port explicitly, because the table may list the agent with a different
   // port.
-  ports.of_daemons.insert(port_);
+  ports.daemons.insert(port_);
   TRY(router_.set_ports(ports));
   ports.open.merge(ports.loopback);
   if (std::exchange(opened_, ports.open) == opened_) return {};
-  tendings_until_check_ = 0;
+  rounds_until_check_ = 0;
   std::string text;
   for (const std::uint32_t key : opened_) text += std::to_string(key) + "\n";
   return write_durably(router_.folder() + kOpenedPortsFile, text);
 }
 
-Result<void> RouterKeeper::rename(const RouterTable::Change& change) {
-  if (!change.whole && change.renamed.empty() && unnamed_.empty()) return {};
-  const std::set<Ip> behind = std::exchange(unnamed_, {});
+Result<void> RouterKeeper::update_hosts_files(const RouterTable::Change& change) {
+  if (!change.whole && change.renamed.empty() && stale_hosts_.empty()) return {};
+  const std::set<Ip> behind = std::exchange(stale_hosts_, {});
   const auto is_renamed = [&](const std::string& label) { return change.renamed.contains(label); };
   // Caches the lines of /etc/hosts by the labels of an instance, because equal labels give equal
   // names.
   std::map<std::vector<std::string>, std::vector<std::string>> names;
   std::error_code error;
   for (const auto& folder : std::filesystem::directory_iterator(kNetworkFolders, error)) {
-    const auto member = Membership::in(folder.path());
+    const auto member = Membership::read(folder.path());
     if (!member || member->router != router_.namespace_path()) continue;
     const std::vector<std::string> labels = table_.labels_of(member->address);
     if (labels.empty() || !(change.whole || behind.contains(member->address) ||
@@ -208,10 +208,10 @@ Result<void> RouterKeeper::rename(const RouterTable::Change& change) {
     if (is_new) known->second = table_.names_for(member->address);
     const Result<bool> written =
         member->update_names(folder.path(), table_.as_seen_by(member->address, known->second));
-    if (written && !*written) unnamed_.insert(member->address);
+    if (written && !*written) stale_hosts_.insert(member->address);
     // Ignore the error if the membership has disappeared, which means that the container has just
     // ended.
-    if (!written && Membership::in(folder.path())) TRY(written);
+    if (!written && Membership::read(folder.path())) TRY(written);
   }
   return {};
 }
@@ -252,13 +252,14 @@ void RouterKeeper::set_used_ports(std::vector<std::uint32_t> keys) {
     is_open_ = open_ports().has_value();
 }
 
-void RouterKeeper::tend() {
-  drop_spared();
+void RouterKeeper::maintain() {
+  drop_retained();
   if (table_.empty()) return;
-  is_open_ = is_open_ && open_ports() && router_.mend() && tunnel_.check() && rename({});
-  if (!is_open_) follow({});
-  if (is_open_ && --tendings_until_check_ <= 0) {
-    follow_resolver();
+  is_open_ = is_open_ && open_ports() && router_.repair_firewall() && tunnel_.check() &&
+             update_hosts_files({});
+  if (!is_open_) apply_change({});
+  if (is_open_ && --rounds_until_check_ <= 0) {
+    update_resolver();
     checks_.check_resolver(router_, table_.terms().range);
     check_machine();
   }
@@ -266,7 +267,7 @@ void RouterKeeper::tend() {
 }
 
 void RouterKeeper::probe() {
-  if (!router_.is_made()) return;
+  if (!router_.is_created()) return;
   probe_.next_round(router_, table_, mtu_);
   report_.unreached = is_open_ ? probe_.unreached(table_) : std::vector<Endpoint>();
   report_.silent.assign(probe_.silent().begin(), probe_.silent().end());
@@ -281,8 +282,8 @@ void RouterKeeper::probe() {
   // Store both the old and the new silent agents before changing the router. If this process is
   // killed, the next process must know every agent that the router may still avoid.
   store_silent(before);
-  // If the load fails or is skipped, tend() loads the whole table later. The flows are removed in
-  // any case, because the router may still be carrying traffic.
+  // If the load fails or is skipped, maintain() loads the whole table later. The flows are removed
+  // in any case, because the router may still be carrying traffic.
   is_open_ = is_open_ && router_.load(change.script);
   forget_flows(change.withdrawn, {"-p", "udp"});
   // Also remove TCP connections that are still being set up. The client then resends its SYN, which

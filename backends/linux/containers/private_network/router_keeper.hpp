@@ -33,7 +33,7 @@ class RouterKeeper {
   void set_used_ports(std::vector<std::uint32_t> keys);
   // Repairs what other programs have broken, checks the machine, and stores the table. Call it
   // every few seconds.
-  void tend();
+  void maintain();
   // Probes the paths to the other routers, and steers connections away from machines that do not
   // answer. Call it once every PeerLiveness::kProbeInterval.
   void probe();
@@ -49,16 +49,16 @@ class RouterKeeper {
 
  private:
   [[nodiscard]] std::set<std::string> spaces_with_members() const;
-  [[nodiscard]] services::NetworkUpdate sparing_members(services::NetworkUpdate whole);
-  void drop_spared();
-  void follow(RouterTable::Change change);
+  [[nodiscard]] services::NetworkUpdate retain_running(services::NetworkUpdate whole);
+  void drop_retained();
+  void apply_change(RouterTable::Change change);
   [[nodiscard]] Result<void> change_router(const RouterTable::Change& change);
   [[nodiscard]] Result<void> open_ports();
   [[nodiscard]] Result<void> start_relay();
-  void follow_resolver();
+  void update_resolver();
   void check_machine();
   void store_silent(const services::PeerLiveness::Agents& agents) const;
-  [[nodiscard]] Result<void> rename(const RouterTable::Change& change);
+  [[nodiscard]] Result<void> update_hosts_files(const RouterTable::Change& change);
   [[nodiscard]] Ip machine_address() const;
   void forget_flows(const std::set<Ip>& withdrawn, const std::vector<std::string>& filter) const;
 
@@ -70,15 +70,15 @@ class RouterKeeper {
   std::unique_ptr<ResolverRelay> relay_;
   // The default resolv.conf that all instances have been given, or empty if that is unknown.
   std::string resolver_;
-  int tendings_until_check_ = 0;
+  int rounds_until_check_ = 0;
   services::NetworkReport report_;
   std::uint16_t port_;
   std::set<std::uint32_t> opened_;
   // The entries that the master does not know, but that are kept because their instances still run.
   // It maps each entry's key to its namespace.
-  std::map<std::string, std::string> spared_;
+  std::map<std::string, std::string> retained_;
   // The addresses of the instances that blocked the latest update of their hosts files.
-  std::set<Ip> unnamed_;
+  std::set<Ip> stale_hosts_;
   std::uint32_t mtu_ = 0;
   bool is_open_ = false;  // True if the router is fully set up and publishes the table's ports.
   bool is_stored_ = true;

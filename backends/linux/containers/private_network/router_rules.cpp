@@ -84,15 +84,15 @@ std::string choice_of(const std::vector<std::string>& targets) {
          join_texts(numbered, ", ") + " }";
 }
 
-void lead_address(Ip address, const std::vector<std::string>& targets, RouterRules& rules) {
+void add_address_rules(Ip address, const std::vector<std::string>& targets, RouterRules& rules) {
   if (address == 0 || targets.empty()) return;
   const std::string chain = "service_" + std::to_string(address);
   rules.chains[chain] = {"dnat to " + (targets.size() == 1 ? targets.front() : choice_of(targets))};
   rules.elements[{"services", ip_text(address)}] = "goto " + chain;
 }
 
-void lead_port(const services::PublishedPort& port, const services::NetworkEntry& entry,
-               const RouterRules::Context& context, RouterRules& rules) {
+void add_port_rules(const services::PublishedPort& port, const services::NetworkEntry& entry,
+                    const RouterRules::Context& context, RouterRules& rules) {
   const std::string protocol = port.udp ? "udp" : "tcp";
   for (const services::NetworkEntry::Member& one : entry.members) {
     if (!context.own_agents.contains(one.agent)) continue;
@@ -167,16 +167,16 @@ RouterRules RouterRules::of(const services::NetworkEntry& entry, const Context& 
   std::vector<std::string> serving;
   for (const auto& one : services::targets_of(entry, context.silent_agents))
     serving.push_back(ip_text(one.address));
-  lead_address(entry.address, serving, rules);
+  add_address_rules(entry.address, serving, rules);
   for (const services::NetworkEntry::Index& index : entry.indexes) {
-    if (index.member != 0) lead_address(index.address, {ip_text(index.member)}, rules);
+    if (index.member != 0) add_address_rules(index.address, {ip_text(index.member)}, rules);
   }
   for (const services::PublishedPort& port : entry.published)
-    lead_port(port, entry, context, rules);
+    add_port_rules(port, entry, context, rules);
   return rules;
 }
 
-RouterRules RouterRules::closing(const std::set<Endpoint>& daemons) {
+RouterRules RouterRules::blocking(const std::set<Endpoint>& daemons) {
   RouterRules rules;
   for (const Endpoint& one : daemons) {
     rules.elements[{"daemons", ip_text(one.ip) + " . " + std::to_string(one.port)}];

@@ -51,7 +51,7 @@ struct RouterRules {
     const services::PeerLiveness::Agents& silent_agents;
   };
   [[nodiscard]] static RouterRules of(const services::NetworkEntry& entry, const Context& context);
-  [[nodiscard]] static RouterRules closing(const std::set<Endpoint>& daemons);
+  [[nodiscard]] static RouterRules blocking(const std::set<Endpoint>& daemons);
 
   void add(RouterRules other);
 };

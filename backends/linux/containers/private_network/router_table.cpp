@@ -24,8 +24,9 @@ services::NetworkEntry names_of(const services::NetworkEntry& entry) {
 // Updates `change.withdrawn` with the target instances of `entry`. Call it with `are_present` false
 // for the entry before a change, which adds its targets. Then call it with true for the entry after
 // the change, which removes the targets that remain.
-void note_targets(const services::NetworkEntry& entry, const services::PeerLiveness::Agents& silent,
-                  bool are_present, RouterTable::Change& change) {
+void update_withdrawn(const services::NetworkEntry& entry,
+                      const services::PeerLiveness::Agents& silent, bool are_present,
+                      RouterTable::Change& change) {
   for (const auto& one : services::targets_of(entry, silent))
     are_present ? void(change.withdrawn.erase(one.address))
                 : void(change.withdrawn.insert(one.address));
@@ -41,7 +42,7 @@ RouterRules RouterTable::rules_of(const Entry& entry,
   return RouterRules::of(entry, {number_of, own_agents_, silent});
 }
 
-void RouterTable::place(const Entry& entry, bool present, Change& change) {
+void RouterTable::index_members(const Entry& entry, bool present, Change& change) {
   publishers_.erase(entry.key());
   if (present && !entry.published.empty()) publishers_.insert(entry.key());
   for (const Entry::Member& member : entry.members) {
@@ -50,8 +51,9 @@ void RouterTable::place(const Entry& entry, bool present, Change& change) {
       if (present) own_members_[member.address] = entry.key();
       continue;
     }
-    const auto endpoint = of_agents_.find(member.agent);
-    const auto peer = endpoint == of_agents_.end() ? others_.end() : others_.find(endpoint->second);
+    const auto endpoint = agent_endpoints_.find(member.agent);
+    const auto peer =
+        endpoint == agent_endpoints_.end() ? others_.end() : others_.find(endpoint->second);
     if (peer == others_.end()) continue;
     peer->second.addresses.erase(member.address);
     if (present) peer->second.addresses.insert(member.address);
@@ -59,7 +61,7 @@ void RouterTable::place(const Entry& entry, bool present, Change& change) {
   }
 }
 
-void RouterTable::index(const Entry& entry, bool present) {
+void RouterTable::index_admitters(const Entry& entry, bool present) {
   for (const services::Reach::Admission& one : services::reach_of(entry).admitted) {
     std::set<std::string>& keys = admitters_[one.label];
     present ? void(keys.insert(entry.key())) : void(keys.erase(entry.key()));
@@ -67,7 +69,7 @@ void RouterTable::index(const Entry& entry, bool present) {
   }
 }
 
-void RouterTable::place_all() {
+void RouterTable::index_all_members() {
   others_.clear();
   own_members_.clear();
   publishers_.clear();
@@ -77,7 +79,7 @@ void RouterTable::place_all() {
     if (endpoint != own_ && peer.router != 0) others_[endpoint] = {peer, {peer.router}};
   }
   Change unused;
-  for (const auto& [key, entry] : entries_) place(entry, true, unused);
+  for (const auto& [key, entry] : entries_) index_members(entry, true, unused);
 }
 
 void RouterTable::replace(const std::string& key, const Entry* entry, Change& change) {
@@ -85,10 +87,10 @@ void RouterTable::replace(const std::string& key, const Entry* entry, Change& ch
   const Entry* const before = old ? &old.mapped() : nullptr;
   for (const Entry* const one : {before, entry}) {
     if (one == nullptr) continue;
-    place(*one, one == entry, change);
-    note_targets(*one, silent_, one == entry, change);
+    index_members(*one, one == entry, change);
+    update_withdrawn(*one, silent_, one == entry, change);
     if (before != nullptr && entry != nullptr && names_of(*before) == names_of(*entry)) continue;
-    index(*one, one == entry);
+    index_admitters(*one, one == entry);
     // An entry without an address has no names, so adding or removing it renames nothing.
     if (one->address == 0 && (before == nullptr || entry == nullptr)) continue;
     change.renamed.insert(one->space);
@@ -100,7 +102,7 @@ void RouterTable::replace(const std::string& key, const Entry* entry, Change& ch
 
 void RouterTable::apply_peers(const services::NetworkUpdate& update, Change& change) {
   for (const std::uint64_t agent : update.departed) {
-    const auto endpoint = of_agents_.extract(agent);
+    const auto endpoint = agent_endpoints_.extract(agent);
     const auto peer = endpoint ? known_.find(endpoint.mapped()) : known_.end();
     if (peer != known_.end() && peer->first != own_ && peer->second.agents.size() == 1)
       known_.erase(peer);
@@ -108,12 +110,12 @@ void RouterTable::apply_peers(const services::NetworkUpdate& update, Change& cha
   for (const services::NetworkPeer& peer : update.peers) {
     const auto old = known_.extract(peer.endpoint);
     if (old) {
-      for (const std::uint64_t agent : old.mapped().agents) of_agents_.erase(agent);
+      for (const std::uint64_t agent : old.mapped().agents) agent_endpoints_.erase(agent);
     }
     for (const std::uint64_t agent : peer.agents) {
-      const auto moved = of_agents_.find(agent);
-      if (moved != of_agents_.end()) known_.erase(moved->second);
-      of_agents_[agent] = peer.endpoint;
+      const auto moved = agent_endpoints_.find(agent);
+      if (moved != agent_endpoints_.end()) known_.erase(moved->second);
+      agent_endpoints_[agent] = peer.endpoint;
     }
     if (!peer.agents.empty()) known_[peer.endpoint] = peer;
     const bool is_other =
@@ -129,10 +131,10 @@ void RouterTable::apply_whole(const services::NetworkUpdate& update) {
   });
   for (const Entry& entry : update.entries) entries_[entry.key()] = entry;
   admitters_.clear();
-  for (const auto& [key, entry] : entries_) index(entry, true);
+  for (const auto& [key, entry] : entries_) index_admitters(entry, true);
   if (!update.has_all_peers) return;
   known_.clear();
-  of_agents_.clear();
+  agent_endpoints_.clear();
 }
 
 void RouterTable::apply(const services::NetworkUpdate& update, Change& change) {
@@ -144,14 +146,14 @@ void RouterTable::apply(const services::NetworkUpdate& update, Change& change) {
   // addresses.
   const bool has_other_masters = !update.masters.empty() && masters_ != update.masters;
   const bool has_departures = std::ranges::any_of(
-      update.departed, [this](std::uint64_t agent) { return of_agents_.contains(agent); });
+      update.departed, [this](std::uint64_t agent) { return agent_endpoints_.contains(agent); });
   if (update.is_full_table || !update.peers.empty() || has_other_masters || has_departures) {
-    const RouterRules before = RouterRules::closing(daemons());
+    const RouterRules before = RouterRules::blocking(daemons());
     if (has_other_masters) masters_ = update.masters;
     apply_peers(update, change);
-    place_all();
+    index_all_members();
     change.all_peers = true;
-    change.script += change_script(before, RouterRules::closing(daemons()));
+    change.script += change_script(before, RouterRules::blocking(daemons()));
   }
   if (update.is_full_table) return;
   // Compute one difference for all changed entries together, because a port can move from one entry
@@ -178,8 +180,8 @@ void RouterTable::avoid(const services::PeerLiveness::Agents& silent, Change& ch
     if (services::targets_of(entry, silent_) == services::targets_of(entry, silent)) continue;
     before.add(rules_of(entry, silent_));
     after.add(rules_of(entry, silent));
-    note_targets(entry, silent_, false, change);
-    note_targets(entry, silent, true, change);
+    update_withdrawn(entry, silent_, false, change);
+    update_withdrawn(entry, silent, true, change);
   }
   silent_ = silent;
   change.script += change_script(before, after);
@@ -203,7 +205,7 @@ void RouterTable::keep_shared_chains(RouterRules& before, RouterRules& after) {
 
 std::string RouterTable::whole_script(Ip machine) {
   numbers_.clear();
-  RouterRules all = RouterRules::closing(daemons());
+  RouterRules all = RouterRules::blocking(daemons());
   for (const auto& [key, entry] : entries_) all.add(rules_of(entry, silent_));
   chain_users_ = all.users;
   return empty_table_script(terms_.range, {own_router(), machine}) + change_script({}, all);

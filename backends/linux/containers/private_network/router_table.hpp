@@ -77,9 +77,9 @@ class RouterTable {
   void apply_whole(const services::NetworkUpdate& update);
   void apply_peers(const services::NetworkUpdate& update, Change& change);
   void replace(const std::string& key, const Entry* entry, Change& change);
-  void place(const Entry& entry, bool present, Change& change);
-  void place_all();
-  void index(const Entry& entry, bool present);
+  void index_members(const Entry& entry, bool present, Change& change);
+  void index_all_members();
+  void index_admitters(const Entry& entry, bool present);
   void keep_shared_chains(RouterRules& before, RouterRules& after);
   [[nodiscard]] RouterRules rules_of(const Entry& entry,
                                      const services::PeerLiveness::Agents& silent);
@@ -93,7 +93,7 @@ class RouterTable {
   std::map<Endpoint, services::NetworkPeer> known_;
   services::PeerLiveness::Agents silent_;
   // The members below are derived from the members above.
-  std::map<std::uint64_t, Endpoint> of_agents_;
+  std::map<std::uint64_t, Endpoint> agent_endpoints_;
   std::set<std::uint64_t> own_agents_;
   std::map<Endpoint, Peer> others_;
   // Maps the address of each local instance to the key of its entry.

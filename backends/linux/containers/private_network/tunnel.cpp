@@ -255,7 +255,7 @@ Result<void> Tunnel::configure_vxlan(netlink::Socket& inside, const netlink::Lin
   return {};
 }
 
-Result<void> Tunnel::follow(const RouterTable& table, const RouterTable::Change& change) {
+Result<void> Tunnel::apply_change(const RouterTable& table, const RouterTable::Change& change) {
   const bool all = change.whole || change.all_peers;
   if (!all && change.peers.empty()) return {};
   auto inside = router_.inside().run([] { return netlink::Socket::open(); });

@@ -29,7 +29,8 @@ class Tunnel {
   // Returns the router's public WireGuard key. Generates a key pair first if the router has none.
   [[nodiscard]] Result<std::string> public_key() const;
   // Applies `change` to the tunnel's link and peers. A router without peers has no tunnel link.
-  [[nodiscard]] Result<void> follow(const RouterTable& table, const RouterTable::Change& change);
+  [[nodiscard]] Result<void> apply_change(const RouterTable& table,
+                                          const RouterTable::Change& change);
   // Fails if the tunnel's link has disappeared, which happens when wireguard-go exits.
   [[nodiscard]] Result<void> check() const;
   [[nodiscard]] bool is_in_user_space() const;

@@ -10,8 +10,8 @@ namespace meseta::private_network {
 
 // Each line of the listing has the fields `src=`, `dst=`, `sport=` and `dport=` twice: first for
 // the original direction, and then for the reply.
-std::set<Endpoint> misled_flows(const std::string& listing, const std::vector<Ip>& own,
-                                const Router::Ports& ports, Ip router) {
+std::set<Endpoint> stale_flows(const std::string& listing, const std::vector<Ip>& own,
+                               const Router::Ports& ports, Ip router) {
   constexpr Ip kLoopbackNetwork = 127;
   std::set<Endpoint> misled;
   std::istringstream lines(listing);
@@ -36,9 +36,9 @@ std::set<Endpoint> misled_flows(const std::string& listing, const std::vector<Ip
   return misled;
 }
 
-void forget_misled_flows(const Router::Ports& ports, Ip router) {
+void remove_stale_flows(const Router::Ports& ports, Ip router) {
   const std::string listing = run_tool({"conntrack", "-L", "-p", "udp"}).value_or("");
-  for (const Endpoint& to : misled_flows(listing, machine_ips(), ports, router)) {
+  for (const Endpoint& to : stale_flows(listing, machine_ips(), ports, router)) {
     static_cast<void>(run_tool({"conntrack", "-D", "-p", "udp", "--orig-dst",
                                 services::ip_text(to.ip), "--dport", std::to_string(to.port)}));
   }

@@ -16,12 +16,11 @@ namespace meseta::private_network {
 // port that bypass the router, and flows to an unpublished port that go to the router. `listing` is
 // the output of `conntrack -L`, `own` holds the machine's addresses, and `router` is the router's
 // address.
-[[nodiscard]] std::set<Endpoint> misled_flows(const std::string& listing,
-                                              const std::vector<Ip>& own,
-                                              const Router::Ports& ports, Ip router);
+[[nodiscard]] std::set<Endpoint> stale_flows(const std::string& listing, const std::vector<Ip>& own,
+                                             const Router::Ports& ports, Ip router);
 
-// Removes the flows that misled_flows() finds in this thread's network namespace. Does nothing if
+// Removes the flows that stale_flows() finds in this thread's network namespace. Does nothing if
 // the program conntrack is not installed.
-void forget_misled_flows(const Router::Ports& ports, Ip router);
+void remove_stale_flows(const Router::Ports& ports, Ip router);
 
 }  // namespace meseta::private_network

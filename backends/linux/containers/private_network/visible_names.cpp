@@ -36,7 +36,7 @@ std::vector<ServiceName> all_names_of(const NetworkEntry& entry) {
 }
 
 // Returns true if `one` is an alias that its service has only in networks that are not in `shared`.
-bool holds_elsewhere(const ServiceName& one, const std::set<std::string>& shared) {
+bool is_foreign_alias(const ServiceName& one, const std::set<std::string>& shared) {
   bool is_of_network = false;
   for (const services::JoinedNetwork& network : one.entry->membership.networks) {
     if (std::ranges::count(network.aliases, one.name) == 0) continue;
@@ -64,7 +64,7 @@ void add_reached_names(const NetworkEntry& reader, const std::set<std::string>& 
   }
   for (ServiceName& one : all_names_of(entry)) {
     const bool has_dot = one.name.find('.') != std::string::npos;
-    if (holds_elsewhere(one, shared) || (has_dot && claimant > Claimant::OwnOwner)) continue;
+    if (is_foreign_alias(one, shared) || (has_dot && claimant > Claimant::OwnOwner)) continue;
     if (claimant == Claimant::Nobody && !services::has_consented(reader, entry, one.name)) continue;
     one.claimant = claimant;
     names.push_back(std::move(one));

@@ -4,22 +4,22 @@
 
 namespace meseta {
 
-KeptFiles& DiskSpace::kept() {
-  static KeptFiles files;
+DownloadCaches& DiskSpace::caches() {
+  static DownloadCaches files;
   return files;
 }
 
-Result<void> DiskSpace::take(std::size_t bytes) {
+Result<void> DiskSpace::reserve(std::size_t bytes) {
   unchecked_ -= static_cast<std::int64_t>(bytes);
   if (unchecked_ >= 0) return {};
-  Result<std::int64_t> room;
+  Result<std::int64_t> available;
   const auto enough = [&] {
-    room = check_room(file_, bytes);
-    return room.has_value();
+    available = check_free_space(file_, bytes);
+    return available.has_value();
   };
-  make_room(kept(), file_, enough);
-  if (!room && !enough()) return tl::unexpected(room.error());
-  unchecked_ = *room;
+  make_room(caches(), file_, enough);
+  if (!available && !enough()) return tl::unexpected(available.error());
+  unchecked_ = *available;
   return {};
 }
 

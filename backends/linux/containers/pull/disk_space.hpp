@@ -15,11 +15,11 @@ class DiskSpace {
   explicit DiskSpace(int file) : file_(file) {}
 
   // Returns the caches from which this process may remove files to free disk space.
-  [[nodiscard]] static KeptFiles& kept();
+  [[nodiscard]] static DownloadCaches& caches();
 
   // Makes sure that `bytes` more bytes fit on the disk, and removes cached files if necessary. Call
   // it before writing them. Fails if the disk is nearly full even after that.
-  [[nodiscard]] Result<void> take(std::size_t bytes);
+  [[nodiscard]] Result<void> reserve(std::size_t bytes);
 
  private:
   int file_;

@@ -27,7 +27,7 @@ tl::unexpected<Refusal> refuse_file(const std::string& name, const std::string& 
 }
 
 // Returns `name` with its `.` and `..` components resolved.
-std::string plain(const std::string& name) {
+std::string normalized(const std::string& name) {
   return std::filesystem::path(name).lexically_normal().string();
 }
 
@@ -52,7 +52,7 @@ class ArchiveFiles final : public ImageFiles {
   explicit ArchiveFiles(std::string path) : path_(std::move(path)) {}
 
   Result<NextBytes> open(const std::string& name) const override {
-    std::string wanted = plain(name);
+    std::string wanted = normalized(name);
     for (int i = 0; i < kLinksMax; ++i) {
       const auto reader = std::make_shared<ArchiveReader>(archive_read_new(), archive_free);
       archive_read_support_format_tar(reader->get());
@@ -64,8 +64,8 @@ class ArchiveFiles final : public ImageFiles {
       const char* const link = archive_entry_symlink(entry);
       const char* const same = archive_entry_hardlink(entry);
       if (link == nullptr && same == nullptr) return content_of(reader);
-      wanted =
-          same != nullptr ? plain(same) : plain(wanted.substr(0, wanted.rfind('/') + 1) + link);
+      wanted = same != nullptr ? normalized(same)
+                               : normalized(wanted.substr(0, wanted.rfind('/') + 1) + link);
     }
     return refuse_file(name, "too many links");
   }
@@ -75,7 +75,7 @@ class ArchiveFiles final : public ImageFiles {
     archive_entry* entry = nullptr;
     while (archive_read_next_header(reader, &entry) >= ARCHIVE_WARN) {
       const char* const found = archive_entry_pathname(entry);
-      if (found != nullptr && plain(found) == name) return entry;
+      if (found != nullptr && normalized(found) == name) return entry;
     }
     return nullptr;
   }

@@ -14,11 +14,11 @@ std::optional<std::string> ImageNames::find(const ImageReference& name) const {
   return own ? own : store_.find_image(to_string(name));
 }
 
-void ImageNames::keep(const ImageReference& name, const std::string& config,
+void ImageNames::save(const ImageReference& name, const std::string& config,
                       bool is_private) const {
   const auto keep_as = [&](const std::string& entry) {
     if (store_.find_image(entry) == config) return;
-    if (const auto kept = store_.keep_image(entry, config); !kept) {
+    if (const auto kept = store_.save_image(entry, config); !kept) {
       std::fprintf(stderr, "%s: not cached: %s\n", to_string(name).c_str(),
                    kept.error().message.c_str());
     }

@@ -24,7 +24,7 @@ class ImageNames {
   [[nodiscard]] std::optional<std::string> find(const ImageReference& name) const;
   // Stores `config` under the image's name, only for this framework if `is_private` is true. A
   // failure is only printed to stderr, because the image can be pulled again.
-  void keep(const ImageReference& name, const std::string& config, bool is_private) const;
+  void save(const ImageReference& name, const std::string& config, bool is_private) const;
 
  private:
   [[nodiscard]] std::string private_name(const ImageReference& name) const;

@@ -43,7 +43,7 @@ bool exists(const std::string& path) {
 
 // Creates a folder that only this user can access, unless it exists. Fails if the existing folder
 // belongs to another user.
-Result<void> make_own(const std::string& path) {
+Result<void> make_private_folder(const std::string& path) {
   if (mkdir(path.c_str(), 0700) == 0) return {};
   struct stat about {};
   if (errno != EEXIST || lstat(path.c_str(), &about) != 0) return refuse_path(path);
@@ -54,7 +54,7 @@ Result<void> make_own(const std::string& path) {
 
 // Removes the write permission for other users from `path`, because they could replace the layers.
 // A folder with the sticky bit, or of another owner, is left unchanged.
-Result<void> close_to_others(const std::string& path) {
+Result<void> deny_other_writers(const std::string& path) {
   constexpr mode_t kOthersWrite = S_IWGRP | S_IWOTH;
   struct stat about {};
   if (stat(path.c_str(), &about) != 0) return refuse_path(path);
@@ -71,9 +71,9 @@ Result<LayerStore> LayerStore::open(const std::string& folder, std::int64_t head
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   umask(before);
-  TRY(close_to_others(folder));
+  TRY(deny_other_writers(folder));
   for (const char* const name : {"/layers", "/names", "/uses"}) {
-    TRY(make_own(folder + name));
+    TRY(make_private_folder(folder + name));
   }
   return LayerStore(folder, headroom_milli);
 }
@@ -106,20 +106,20 @@ Result<std::string> LayerStore::make(const std::string& path,
   remove_tree(draft);
   if (mkdir(draft.c_str(), 0755) != 0) return refuse_path(draft);
   const Descriptor folder(::open(draft.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  Result<void> made = unpack(folder.get());
+  Result<void> unpacked = unpack(folder.get());
   // Sync before the rename, so that a crash cannot leave an incomplete layer under the final name.
-  if (made && syncfs(folder.get()) != 0) made = refuse_path(draft);
-  if (made && rename(draft.c_str(), path.c_str()) != 0) made = refuse_path(path);
-  if (made) return path;
+  if (unpacked && syncfs(folder.get()) != 0) unpacked = refuse_path(draft);
+  if (unpacked && rename(draft.c_str(), path.c_str()) != 0) unpacked = refuse_path(path);
+  if (unpacked) return path;
   remove_tree(draft);
-  return tl::unexpected(made.error());
+  return tl::unexpected(unpacked.error());
 }
 
 // The lock keeps other processes from removing the layers while this process records that they are
 // in use.
 Result<void> LayerStore::use(const std::string& container,
                              const std::vector<std::string>& digests) const {
-  std::set<std::string>& names = DiskSpace::kept().wanted;
+  std::set<std::string>& names = DiskSpace::caches().pinned_layers;
   names.clear();
   for (const std::string& digest : digests) names.insert(digest.substr(kDigestKindBytes));
   constexpr std::array<timespec, 2> kUsedNow{{{0, UTIME_NOW}, {0, UTIME_OMIT}}};
@@ -140,9 +140,9 @@ Result<void> LayerStore::use(const std::string& container,
 }
 
 Result<void> LayerStore::prepare_disk() const {
-  keep_disk_free(DiskSpace::kept(), headroom_milli_);
+  free_disk_space(DiskSpace::caches(), headroom_milli_);
   const Descriptor store(::open(folder_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  return DiskSpace(store.get()).take(kInodeBytes);
+  return DiskSpace(store.get()).reserve(kInodeBytes);
 }
 
 std::string LayerStore::path_of_image(const std::string& name) const {
@@ -154,7 +154,7 @@ std::optional<std::string> LayerStore::find_image(const std::string& name) const
   return read_file(path_of_image(name));
 }
 
-Result<void> LayerStore::keep_image(const std::string& name, const std::string& config) const {
+Result<void> LayerStore::save_image(const std::string& name, const std::string& config) const {
   const std::string path = path_of_image(name);
   std::string draft = folder_ + "/names/.new-XXXXXX";
   const Descriptor file(mkostemp(draft.data(), O_CLOEXEC));

@@ -50,7 +50,7 @@ class LayerStore {
       const std::string& digest, const std::function<Result<void>(int folder)>& unpack) const;
 
   [[nodiscard]] std::optional<std::string> find_image(const std::string& name) const;
-  [[nodiscard]] Result<void> keep_image(const std::string& name, const std::string& config) const;
+  [[nodiscard]] Result<void> save_image(const std::string& name, const std::string& config) const;
 
   // Returns a new, empty file without a name on the store's disk, to hold a download.
   [[nodiscard]] Result<Descriptor> new_file() const;

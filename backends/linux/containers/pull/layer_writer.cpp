@@ -21,10 +21,10 @@ namespace meseta {
 
 namespace {
 
-constexpr std::string_view kHidden = ".wh.";
+constexpr std::string_view kWhiteoutPrefix = ".wh.";
 constexpr std::string_view kOpaque = ".wh..wh..opq";
 // The prefix of metadata files of the aufs file system, which are skipped.
-constexpr std::string_view kForAufs = ".wh..wh.";
+constexpr std::string_view kAufsPrefix = ".wh..wh.";
 constexpr const char* kCapabilities = "security.capability";
 constexpr std::size_t kPathMax = 4096;
 
@@ -44,13 +44,13 @@ std::array<timespec, 2> times_of(archive_entry* entry) {
 
 struct Found {
   explicit Found(int folder, const std::string& name)
-      : there(fstatat(folder, name.c_str(), &about, AT_SYMLINK_NOFOLLOW) == 0) {}
-  [[nodiscard]] bool is_folder() const { return there && S_ISDIR(about.st_mode); }
-  [[nodiscard]] bool is_hidden() const {
-    return there && S_ISCHR(about.st_mode) && about.st_rdev == makedev(0, 0);
+      : exists(fstatat(folder, name.c_str(), &status, AT_SYMLINK_NOFOLLOW) == 0) {}
+  [[nodiscard]] bool is_folder() const { return exists && S_ISDIR(status.st_mode); }
+  [[nodiscard]] bool is_whiteout() const {
+    return exists && S_ISCHR(status.st_mode) && status.st_rdev == makedev(0, 0);
   }
-  struct stat about {};
-  bool there;
+  struct stat status {};
+  bool exists;
 };
 
 // Sets the owner and then the mode. The order matters, because changing the owner clears the setuid
@@ -96,7 +96,7 @@ Result<void> write_content(int file, archive* reader, DiskSpace& space) {
     const int read = archive_read_data_block(reader, &data, &size, &offset);
     if (read == ARCHIVE_EOF) return {};
     if (read < ARCHIVE_WARN) return refuse_archive(reader);
-    TRY(space.take(size));
+    TRY(space.reserve(size));
     const auto* next = static_cast<const char*>(data);
     while (size > 0) {
       const ssize_t written = pwrite(file, next, size, offset);
@@ -136,11 +136,11 @@ Result<void> LayerWriter::open_parent(const std::string& path) {
     const std::size_t begin = end;
     end = std::min(path.find('/', begin), path.size());
     const std::string name = path.substr(begin, end - begin);
-    const bool hidden = Found(above.get(), name).is_hidden();
+    const bool hidden = Found(above.get(), name).is_whiteout();
     if (hidden) unlinkat(above.get(), name.c_str(), 0);
-    const bool made = mkdirat(above.get(), name.c_str(), 0755) == 0;
+    const bool created = mkdirat(above.get(), name.c_str(), 0755) == 0;
     Descriptor next = open_folder_of_layer(root_, path.substr(0, end));
-    if (next.get() < 0 || (made && hidden && !make_opaque(next.get()))) return refuse_system();
+    if (next.get() < 0 || (created && hidden && !make_opaque(next.get()))) return refuse_system();
     above = std::move(next);
   }
   parent_ = std::move(above);
@@ -171,15 +171,15 @@ void LayerWriter::remove(const Place& place) {
 
 // Applies a whiteout, which hides `name` in the lower layers. An entry with that name in this layer
 // stays visible.
-Result<void> LayerWriter::hide(const Place& place, const std::string& name) const {
+Result<void> LayerWriter::write_whiteout(const Place& place, const std::string& name) const {
   if (name.empty() || name == "." || name == "..")
     return refuse("the whiteout entry does not name a file");
   const Found found(place.folder, name);
-  bool done = found.there;
+  bool done = found.exists;
   if (found.is_folder()) {
     const Descriptor folder(openat(place.folder, name.c_str(), O_RDONLY | O_NOFOLLOW | O_CLOEXEC));
     done = make_opaque(folder.get());
-  } else if (!found.there) {
+  } else if (!found.exists) {
     done = mknodat(place.folder, name.c_str(), S_IFCHR, makedev(0, 0)) == 0;
   }
   return done ? Result<void>() : refuse_system();
@@ -191,31 +191,31 @@ Result<void> LayerWriter::make_folder(const Place& place, archive_entry* entry) 
     folder = open_folder_of_layer(root_, "");
   } else {
     const Found found(place.folder, place.name);
-    if (found.there && !found.is_folder()) remove(place);
+    if (found.exists && !found.is_folder()) remove(place);
     if (!found.is_folder() && mkdirat(place.folder, place.name.c_str(), 0755) != 0) {
       return refuse_system();
     }
     constexpr int kFolder = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
     folder = Descriptor(openat(place.folder, place.name.c_str(), kFolder));
-    if (found.is_hidden() && !make_opaque(folder.get())) return refuse_system();
+    if (found.is_whiteout() && !make_opaque(folder.get())) return refuse_system();
   }
   if (!set_owner(folder.get(), entry) || !set_attributes(folder.get(), entry))
     return refuse_system();
   std::string path = parent_path_ + "/" + place.name;
-  TRY(keep_name(path));
+  TRY(count_path_bytes(path));
   folders_.emplace_back(std::move(path), times_of(entry)[0]);
   return {};
 }
 
-Result<void> LayerWriter::leave_out(std::string path) {
-  TRY(keep_name(path));
-  left_out_.insert(std::move(path));
+Result<void> LayerWriter::skip(std::string path) {
+  TRY(count_path_bytes(path));
+  skipped_.insert(std::move(path));
   return {};
 }
 
-Result<void> LayerWriter::keep_name(const std::string& path) {
-  names_ += path.size();
-  return names_ <= kNamesMax ? Result<void>() : refuse("too many folders and devices");
+Result<void> LayerWriter::count_path_bytes(const std::string& path) {
+  path_bytes_ += path.size();
+  return path_bytes_ <= kNamesMax ? Result<void>() : refuse("too many folders and devices");
 }
 
 Result<void> LayerWriter::make_link(const Place& place, const std::string& target) {
@@ -229,13 +229,13 @@ Result<void> LayerWriter::make_link(const Place& place, const std::string& targe
   if (parent_path_ == parent && original->name == place.name) return {};
   if (Found(original->folder, original->name).is_folder()) return refuse("link to a folder");
   remove({folder, place.name});
-  if (!Found(original->folder, original->name).there &&
-      left_out_.contains(parent_path_ + "/" + original->name)) {
-    return leave_out(parent + "/" + place.name);
+  if (!Found(original->folder, original->name).exists &&
+      skipped_.contains(parent_path_ + "/" + original->name)) {
+    return skip(parent + "/" + place.name);
   }
-  const bool made =
+  const bool linked =
       linkat(original->folder, original->name.c_str(), folder, place.name.c_str(), 0) == 0;
-  return made ? Result<void>() : refuse_system();
+  return linked ? Result<void>() : refuse_system();
 }
 
 Result<void> LayerWriter::make(const Place& place, archive* reader, archive_entry* entry) {
@@ -245,32 +245,32 @@ Result<void> LayerWriter::make(const Place& place, archive* reader, archive_entr
   if (place.name.empty()) return refuse("the root is not a folder");
   if (const char* const target = archive_entry_hardlink(entry)) return make_link(place, target);
   if (type != AE_IFREG && type != AE_IFLNK && type != AE_IFIFO) {
-    return leave_out(parent_path_ + "/" + place.name);
+    return skip(parent_path_ + "/" + place.name);
   }
   remove(place);
   if (type == AE_IFREG) return make_file(place.folder, name, reader, entry, space_);
   const char* const target = type == AE_IFLNK ? archive_entry_symlink(entry) : "";
   if (target == nullptr) return refuse("link without a target");
-  const bool made = type == AE_IFLNK
-                        ? symlinkat(target, place.folder, name) == 0
-                        : mkfifoat(place.folder, name, archive_entry_perm(entry) & 0777U) == 0;
-  return made && set_owner_of_name(place.folder, name, entry) ? Result<void>() : refuse_system();
+  const bool created = type == AE_IFLNK
+                           ? symlinkat(target, place.folder, name) == 0
+                           : mkfifoat(place.folder, name, archive_entry_perm(entry) & 0777U) == 0;
+  return created && set_owner_of_name(place.folder, name, entry) ? Result<void>() : refuse_system();
 }
 
 Result<void> LayerWriter::add(archive* reader, archive_entry* entry) {
   constexpr std::size_t kBlock = 4096;  // The disk space that even an empty file may take.
   const char* const path = archive_entry_pathname(entry);
   if (path == nullptr) return refuse("a file has no valid name");
-  TRY(space_.take(kBlock));
+  TRY(space_.reserve(kBlock));
   auto place = place_of(path);
   if (!place) return refuse(std::string(path) + ": " + place.error().message);
   Result<void> done;
   if (place->name == kOpaque) {
     if (!make_opaque(place->folder)) done = refuse_system();
-  } else if (place->name.starts_with(kForAufs)) {
+  } else if (place->name.starts_with(kAufsPrefix)) {
     return {};
-  } else if (place->name.starts_with(kHidden)) {
-    done = hide(*place, place->name.substr(kHidden.size()));
+  } else if (place->name.starts_with(kWhiteoutPrefix)) {
+    done = write_whiteout(*place, place->name.substr(kWhiteoutPrefix.size()));
   } else {
     done = make(*place, reader, entry);
   }

@@ -47,13 +47,13 @@ class LayerWriter {
   // Returns the parent folder and the name for `path`, and creates missing parent folders.
   [[nodiscard]] Result<Place> place_of(std::string_view path);
   [[nodiscard]] Result<void> open_parent(const std::string& path);
-  [[nodiscard]] Result<void> hide(const Place& place, const std::string& name) const;
+  [[nodiscard]] Result<void> write_whiteout(const Place& place, const std::string& name) const;
   [[nodiscard]] Result<void> make(const Place& place, archive* reader, archive_entry* entry);
   [[nodiscard]] Result<void> make_folder(const Place& place, archive_entry* entry);
   [[nodiscard]] Result<void> make_link(const Place& place, const std::string& target);
   // Records that the entry at `path`, which is relative to the root, has been skipped.
-  [[nodiscard]] Result<void> leave_out(std::string path);
-  [[nodiscard]] Result<void> keep_name(const std::string& path);
+  [[nodiscard]] Result<void> skip(std::string path);
+  [[nodiscard]] Result<void> count_path_bytes(const std::string& path);
   void remove(const Place& place);
 
   int root_;
@@ -65,9 +65,9 @@ class LayerWriter {
   // The path and modification time of each folder. finish() applies the times.
   std::vector<std::pair<std::string, timespec>> folders_;
   // The paths of the skipped devices, and of the hard links to them.
-  std::set<std::string> left_out_;
-  // The total length of the paths in `folders_` and `left_out_`, which kNamesMax limits.
-  std::size_t names_ = 0;
+  std::set<std::string> skipped_;
+  // The total length of the paths in `folders_` and `skipped_`, which kNamesMax limits.
+  std::size_t path_bytes_ = 0;
 };
 
 }  // namespace meseta

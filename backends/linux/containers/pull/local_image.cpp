@@ -27,7 +27,7 @@ struct Wanted {
   bool exact = false;
 };
 
-bool is_meant(const std::string& name, const Wanted& wanted) {
+bool matches_wanted(const std::string& name, const Wanted& wanted) {
   if (!wanted.image.digest.empty()) return name == wanted.image.digest;
   const auto image = parse_image_reference(name, wanted.registry);
   return name == wanted.image.tag || (image && *image == wanted.image);
@@ -39,7 +39,7 @@ std::optional<std::size_t> choose_by_name(const std::vector<std::vector<std::str
                                           const Wanted& wanted) {
   for (std::size_t i = 0; i < names.size(); ++i) {
     for (const std::string& name : names[i]) {
-      if (is_meant(name, wanted)) return i;
+      if (matches_wanted(name, wanted)) return i;
     }
   }
   const bool only = wanted.exact && names.size() == 1 && wanted.image.digest.empty();

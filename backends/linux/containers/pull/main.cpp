@@ -234,7 +234,7 @@ Result<std::shared_ptr<Registry>> registry_for(const Arguments& arguments,
       *configured, name.registry, arguments.resolve ? kLookupHelperSecondsMax : kHelperSecondsMax);
   return std::make_shared<Registry>(
       Registry::Options{.image = name,
-                        .places = repository_places(arguments.image, arguments.registry),
+                        .places = repository_locations(arguments.image, arguments.registry),
                         .login = login.value_or(*configured),
                         .login_failure = login ? "" : login.error().message,
                         .layer_seconds_max = arguments.layer_seconds_max,
@@ -244,7 +244,7 @@ Result<std::shared_ptr<Registry>> registry_for(const Arguments& arguments,
 // Takes a lock so that containers pull the same image one at a time, because registries count each
 // GET of a manifest. A process that had to wait for more than 5 seconds releases the lock at once.
 // Otherwise the timeouts of all waiting processes would add up when the registry is down.
-Result<Descriptor> await_turn(const ImageReference& name, const LayerStore& store) {
+Result<Descriptor> lock_pull(const ImageReference& name, const LayerStore& store) {
   constexpr std::chrono::seconds kLong(5);
   const auto begun = std::chrono::steady_clock::now();
   auto turn = store.lock_source(to_string(name));
@@ -256,13 +256,13 @@ Result<ContainerPlan> pull_from_registry(const Arguments& arguments, const Image
                                          const std::shared_ptr<Registry>& registry,
                                          const LayerStore& store) {
   const ImageNames names(store, arguments.framework);
-  const auto turn = await_turn(name, store);
+  const auto turn = lock_pull(name, store);
   TRY(turn);
   ImageReference exact = name;
   if (!arguments.force) {
     if (auto plan = stored_plan(arguments, name, store)) return plan;
   } else if (const auto known = names.find(name)) {
-    const auto digest = registry->present_digest();
+    const auto digest = registry->current_digest();
     if (!digest) return refuse(name.registry + ": " + digest.error().message);
     exact.digest = *digest;
     if (!digest->empty() && names.find(exact) == known) {
@@ -274,20 +274,20 @@ Result<ContainerPlan> pull_from_registry(const Arguments& arguments, const Image
   auto plan = plan_of(arguments, *image, store);
   if (!plan) return plan;
   exact.digest = image->digest;
-  names.keep(exact, image->config, registry->has_private_login());
-  names.keep(name, image->config, registry->has_private_login());
+  names.save(exact, image->config, registry->has_private_login());
+  names.save(name, image->config, registry->has_private_login());
   std::fprintf(stderr, "pulled %s\n", to_string(name).c_str());
   return plan;
 }
 
-ErrorOr<std::string> printed(const Result<ContainerPlan>& plan, bool is_denied = false) {
+ErrorOr<std::string> plan_text(const Result<ContainerPlan>& plan, bool is_denied = false) {
   if (plan) return to_text(*plan);
   return refuse_as(is_denied ? ErrorKind::Denied : ErrorKind::Other, plan.error().message);
 }
 
 // Pulls the image, and returns its layers and settings as the text of a ContainerPlan.
 ErrorOr<std::string> pull(const Arguments& arguments) {
-  DiskSpace::kept() = {.layers = arguments.store, .fetched = arguments.fetched};
+  DiskSpace::caches() = {.layers = arguments.store, .fetched = arguments.fetched};
   const auto store = LayerStore::open(arguments.store, arguments.headroom_milli);
   TRY(store);
   // Clear the umask, so that the files of layers get exactly the modes in their archives.
@@ -297,15 +297,15 @@ ErrorOr<std::string> pull(const Arguments& arguments) {
   if (!arguments.images.empty()) {
     const auto found = find_local_image(arguments.images, arguments.image, arguments.registry);
     TRY(found);
-    if (*found) return printed(plan_of(arguments, **found, *store));
+    if (*found) return plan_text(plan_of(arguments, **found, *store));
   }
   if (!arguments.force) {
-    if (auto plan = stored_plan(arguments, *name, *store)) return printed(plan);
+    if (auto plan = stored_plan(arguments, *name, *store)) return plan_text(plan);
   }
   const auto registry = registry_for(arguments, *name);
   TRY(registry);
   const auto plan = pull_from_registry(arguments, *name, *registry, *store);
-  return printed(plan, (*registry)->has_denied());
+  return plan_text(plan, (*registry)->has_denied());
 }
 
 // Returns the digest of the image in its registry. If the image has an index, it is the index's
@@ -315,7 +315,7 @@ Result<std::string> resolve(const Arguments& arguments) {
   TRY(name);
   const auto registry = registry_for(arguments, *name);
   TRY(registry);
-  auto digest = (*registry)->present_digest();
+  auto digest = (*registry)->current_digest();
   if (!digest) return refuse(name->registry + ": " + digest.error().message);
   if (!digest->empty()) return digest;
   const auto text = (*registry)->manifest("");

@@ -22,7 +22,7 @@ namespace {
 
 // Returns the value of the parameter `name` in a challenge such as `Bearer
 // realm="https://host/token",service="host"`.
-std::string part_of(const std::string& challenge, const std::string& name) {
+std::string challenge_parameter(const std::string& challenge, const std::string& name) {
   const std::size_t found = challenge.find(name + "=\"");
   if (found == std::string::npos) return {};
   const std::size_t begin = found + name.size() + 2;
@@ -47,7 +47,7 @@ CurlClient::Sink append_to(std::string& text) {
   return {take, clear};
 }
 
-std::string meaning_of(long status) {
+std::string describe_status(long status) {
   switch (status) {
     case 401:
     case 403:
@@ -64,7 +64,7 @@ std::string meaning_of(long status) {
 // Extracts the server's own error message from a response body. Registries put it in the JSON field
 // `errors`, and token servers in `details`. Proxies send a line of text, or a web page, which is
 // ignored.
-std::string own_words_in(const std::string& body) {
+std::string server_message_in(const std::string& body) {
   const auto json = parse_json(body);
   if (!json)
     return body.find_first_of("<{") == std::string::npos
@@ -84,9 +84,9 @@ std::string refusal_of(const CurlClient::Answer& answer) {
   constexpr std::size_t kOwnWordsMax = 200;
   if (answer.status == 0)
     return "cannot establish a TLS connection to the registry: " + answer.tls_error;
-  const std::string words = shown_line(own_words_in(answer.error_body), kOwnWordsMax);
-  return meaning_of(answer.status) + (words.empty() ? "" : " (it says: " + words + ")") +
-         answer.attempts;
+  const std::string words = shown_line(server_message_in(answer.error_body), kOwnWordsMax);
+  return describe_status(answer.status) + (words.empty() ? "" : " (it says: " + words + ")") +
+         answer.attempts_text;
 }
 
 // Returns true if `status` may mean that the image is in another repository. Many registries answer
@@ -113,7 +113,7 @@ Registry::Registry(Options options)
              .waits_for_server = options.waits_for_server}),
       base_("https://" + image_.registry) {}
 
-std::string Registry::note_refusal(const CurlClient::Answer& answer) {
+std::string Registry::record_refusal(const CurlClient::Answer& answer) {
   denied_ = answer.status == 401 || answer.status == 403;
   if (!denied_ || login_.is_private) return refusal_of(answer);
   return refusal_of(answer) + "; " +
@@ -121,7 +121,8 @@ std::string Registry::note_refusal(const CurlClient::Answer& answer) {
 }
 
 // A token is valid for only a few minutes, so any request may have to authenticate again.
-Result<CurlClient::Answer> Registry::send(const RepositoryPlace& place, CurlClient::Request request,
+Result<CurlClient::Answer> Registry::send(const RepositoryLocation& place,
+                                          CurlClient::Request request,
                                           const CurlClient::Sink& sink) {
   const std::string path = place.root + "/v2/" + place.repository + request.url;
   request.immutable = request.url.starts_with("/blobs/");
@@ -147,7 +148,7 @@ Result<CurlClient::Answer> Registry::search(const CurlClient::Request& request,
                                             const CurlClient::Sink& sink) {
   CurlClient::Answer first;
   denied_ = false;
-  for (const RepositoryPlace& place : places_) {
+  for (const RepositoryLocation& place : places_) {
     if (places_.size() > 1) authorization_.clear();  // A token is valid for only one repository.
     auto answer = send(place, request, sink);
     if (answer && answer->status == 200) places_ = std::vector{place};
@@ -160,7 +161,7 @@ Result<CurlClient::Answer> Registry::search(const CurlClient::Request& request,
 Result<void> Registry::get(const CurlClient::Request& request, const CurlClient::Sink& sink) {
   const auto answer = search(request, sink);
   TRY(answer);
-  return answer->status == 200 ? Result<void>() : refuse(note_refusal(*answer));
+  return answer->status == 200 ? Result<void>() : refuse(record_refusal(*answer));
 }
 
 Result<CurlClient::Answer> Registry::authenticate(const std::string& challenge,
@@ -168,15 +169,15 @@ Result<CurlClient::Answer> Registry::authenticate(const std::string& challenge,
   const std::string basic = login_.basic.empty() ? "" : "Authorization: Basic " + login_.basic;
   authorization_ = basic;
   if (!asks_for(challenge, "bearer")) return CurlClient::Answer{.status = 200};
-  const std::string realm = part_of(challenge, "realm");
+  const std::string realm = challenge_parameter(challenge, "realm");
   // Allow a token server without TLS only if the registry itself uses plain HTTP. Otherwise a
   // remote registry could direct this program to any server on this machine.
   const bool plain = base_.starts_with("http://") && realm.starts_with("http://");
   if (!plain && !realm.starts_with("https://"))
     return refuse("the token server '" + realm + "' does not use HTTPS");
-  const std::string scope = part_of(challenge, "scope");
+  const std::string scope = challenge_parameter(challenge, "scope");
   const std::string query =
-      "service=" + form_value(part_of(challenge, "service")) +
+      "service=" + form_value(challenge_parameter(challenge, "service")) +
       "&scope=" + form_value(scope.empty() ? "repository:" + repository + ":pull" : scope);
   CurlClient::Request request = document_at(realm);
   if (login_.token.empty()) {
@@ -190,7 +191,7 @@ Result<CurlClient::Answer> Registry::authenticate(const std::string& challenge,
   auto answer = http_.send(request, append_to(body));
   if (!answer) return refuse("token: " + answer.error().message);
   if (places_.size() > 1 && may_be_elsewhere(answer->status)) return answer;
-  if (answer->status != 200) return refuse("token: " + note_refusal(*answer));
+  if (answer->status != 200) return refuse("token: " + record_refusal(*answer));
   const auto json = parse_json(body);
   std::string token = json ? text_at(*json, {"token"}) : "";
   if (json && token.empty()) token = text_at(*json, {"access_token"});
@@ -211,7 +212,7 @@ Result<std::string> Registry::text(const std::string& path, const std::string& d
   return text;
 }
 
-Result<std::string> Registry::present_digest() {
+Result<std::string> Registry::current_digest() {
   auto request = document_at("/manifests/" + (image_.digest.empty() ? image_.tag : image_.digest));
   request.head = true;
   std::string none;
@@ -238,7 +239,7 @@ Result<NextBytes> Registry::layer(const std::string& digest, Descriptor file) {
   Sha256 hash;
   DiskSpace space(file.get());
   const auto take = [&](std::string_view part) -> Result<void> {
-    TRY(space.take(part.size()));
+    TRY(space.reserve(part.size()));
     hash.add(part);
     while (!part.empty()) {
       const ssize_t written = write(file.get(), part.data(), part.size());

@@ -23,7 +23,7 @@ class Registry {
   struct Options {
     ImageReference image;
     // The repositories in which to look for the image, in order. There must be at least one.
-    std::vector<RepositoryPlace> places;
+    std::vector<RepositoryLocation> places;
     RegistryLogin login;
     // The reason why a credential helper failed to provide a login, or empty if no helper failed.
     std::string login_failure;
@@ -37,7 +37,7 @@ class Registry {
   // Returns the digest that the image's name currently has. It uses a HEAD request, which
   // registries do not count against their rate limits. Returns an empty string if the registry does
   // not report the digest, in which case the caller must use manifest().
-  [[nodiscard]] Result<std::string> present_digest();
+  [[nodiscard]] Result<std::string> current_digest();
   // Fetches the manifest or index with this digest. If `digest` is empty, fetches the document that
   // the image's name refers to.
   [[nodiscard]] Result<std::string> manifest(const std::string& digest);
@@ -54,10 +54,10 @@ class Registry {
   [[nodiscard]] bool has_private_login() const { return login_.is_private; }
 
  private:
-  [[nodiscard]] std::string note_refusal(const CurlClient::Answer& answer);
+  [[nodiscard]] std::string record_refusal(const CurlClient::Answer& answer);
   // Sends `request` to one repository, and authenticates if the registry asks for it. `request.url`
   // is a path relative to the repository. The answer can have any status.
-  [[nodiscard]] Result<CurlClient::Answer> send(const RepositoryPlace& place,
+  [[nodiscard]] Result<CurlClient::Answer> send(const RepositoryLocation& place,
                                                 CurlClient::Request request,
                                                 const CurlClient::Sink& sink);
   // Sends `request` to each candidate repository until one has the image. Later requests go only to
@@ -72,7 +72,7 @@ class Registry {
                                                         const std::string& repository);
 
   ImageReference image_;
-  std::vector<RepositoryPlace> places_;
+  std::vector<RepositoryLocation> places_;
   RegistryLogin login_;
   std::string login_failure_;
   bool denied_ = false;

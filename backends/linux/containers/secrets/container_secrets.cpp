@@ -109,7 +109,7 @@ struct SecretPlanner {
   Result<void> add_mount(const std::string& target, std::vector<api::Container::Volume>& volumes) {
     constexpr std::ptrdiff_t kDepthMax = 32;
     const auto is_part = [&](const api::Container::Volume& one) {
-      return one.from == api::Container::Volume::From::Secret && path_holds(target, one.target);
+      return one.from == api::Container::Volume::From::Secret && path_contains(target, one.target);
     };
     const auto first = std::ranges::find_if(volumes, is_part);
     if (first == volumes.end()) return {};
@@ -140,7 +140,7 @@ struct SecretPlanner {
     volume.path = add({.name = "volume-" + std::to_string(planned.files.size()),
                        .content = *std::move(content),
                        .mode = volume.read_only ? 0444U : 0644U});
-    if (geteuid() != 0 && container.wants.type != api::Container::Type::Docker) {
+    if (geteuid() != 0 && container.spec.type != api::Container::Type::Docker) {
       return link_secret(volume.path, container.working_sandbox(), volume.target);
     }
     volume.from = api::Container::Volume::From::Provided;
@@ -174,23 +174,23 @@ Result<SecretFiles> resolve_secrets(const SandboxOptions& options, const std::st
   TRY(planner.add_check(CheckPurpose::Health, command.health_secrets));
   TRY(planner.add_check(CheckPurpose::Status, command.check_secrets));
   planner.add_health_command(command.secret_health_argv);
-  TRY(planner.add_login(container.wants.docker.login));
-  std::vector<std::string> mounts = container.wants.mounts;
+  TRY(planner.add_login(container.spec.docker.login));
+  std::vector<std::string> mounts = container.spec.mounts;
   // Handle inner mounts first, so that an outer mount does not take their files.
   std::ranges::sort(mounts, std::greater());
   for (const std::string& target : mounts) {
-    const auto added = planner.add_mount(target, container.wants.volumes);
+    const auto added = planner.add_mount(target, container.spec.volumes);
     if (!added) return refuse("mount " + target + ": " + added.error().message);
   }
   const auto is_secret = [](const api::Container::Volume& volume) {
     return volume.from == api::Container::Volume::From::Secret;
   };
-  for (api::Container::Volume& volume : container.wants.volumes) {
+  for (api::Container::Volume& volume : container.spec.volumes) {
     if (!is_secret(volume)) continue;
     const auto added = planner.add_volume(container, volume);
     if (!added) return refuse("volume " + volume.target + ": " + added.error().message);
   }
-  std::erase_if(container.wants.volumes, is_secret);
+  std::erase_if(container.spec.volumes, is_secret);
   container.has_secrets = command.environment.size() > plain || !planner.planned.files.empty();
   return std::move(planner.planned);
 }
@@ -198,7 +198,7 @@ Result<SecretFiles> resolve_secrets(const SandboxOptions& options, const std::st
 void hide_secrets_folder(const std::string& folder, const ContainerConfig& container,
                          ContainerPlan& plan) {
   if (folder.empty() || (plan.namespaces & CLONE_NEWNS) == 0) return;
-  if (!plan.layers.empty() || !plan.pull.empty() || !plan.docker.socket.empty()) return;
+  if (!plan.layers.empty() || !plan.pull_command.empty() || !plan.docker.socket.empty()) return;
   if (container.owner && container.owner->uid != 0) return;
   std::error_code error;
   const std::string real = std::filesystem::canonical(folder, error).string();

@@ -24,7 +24,7 @@ std::string ExecutorSecrets::role() const {
 Result<void> ExecutorSecrets::admit(const std::string& role) {
   const std::lock_guard lock(mutex_);
   if (role_.empty() || role == role_) return {};
-  if (past_ != Past::Secrets) return note(Past::SeveralRoles);
+  if (history_ != History::Secrets) return record(History::SeveralRoles);
   return refuse("executor.executor_id: the executor has secrets of role '" + role_ +
                 "', and the task has role '" + role + "'; use a separate executor for each role");
 }
@@ -37,17 +37,17 @@ Result<std::string> ExecutorSecrets::resolve(const SecretRequest& request) const
   TRY(value);
   lock.lock();
   TRY(check_one_role());
-  TRY(note(Past::Secrets));
+  TRY(record(History::Secrets));
   return value;
 }
 
-Result<void> ExecutorSecrets::keep_in(const TaskFolder& folder) {
+Result<void> ExecutorSecrets::store_in(const TaskFolder& folder) {
   const std::lock_guard lock(mutex_);
   if (role_.empty()) return {};
   std::erase_if(folders_,
-                [](const auto& one) { return !TaskFolder::records(one.first, one.second); });
+                [](const auto& one) { return !TaskFolder::belongs_to(one.first, one.second); });
   folders_[folder.path()] = folder.container();
-  return write_to(folder.path(), past_);
+  return write_to(folder.path(), history_);
 }
 
 void ExecutorSecrets::recover(const TaskFolder& folder) {
@@ -56,32 +56,32 @@ void ExecutorSecrets::recover(const TaskFolder& folder) {
   const std::lock_guard lock(mutex_);
   folders_[folder.path()] = folder.container();
   role_ = text.substr(2);
-  if (past_ == Past::Neither) past_ = static_cast<Past>(text.front());
+  if (history_ == History::Neither) history_ = static_cast<History>(text.front());
 }
 
 Result<void> ExecutorSecrets::check_one_role() const {
   if (role_.empty()) {
     return refuse("the executor started before the agent had a secret store; use a new executor");
   }
-  if (past_ != Past::SeveralRoles) return {};
+  if (history_ != History::SeveralRoles) return {};
   return refuse(
       "the executor has run tasks of several roles; use a separate executor for each role");
 }
 
 // Writes `past` to all task folders, even if it has not changed, because an earlier agent process
 // can have exited after writing only some of them.
-Result<void> ExecutorSecrets::note(Past past) const {
+Result<void> ExecutorSecrets::record(History past) const {
   for (const auto& [folder, container] : folders_) {
-    if (!TaskFolder::records(folder, container)) continue;
+    if (!TaskFolder::belongs_to(folder, container)) continue;
     auto written = write_to(folder, past);
-    if (!written && TaskFolder::records(folder, container)) return written;
+    if (!written && TaskFolder::belongs_to(folder, container)) return written;
   }
-  past_ = past;
+  history_ = past;
   return {};
 }
 
 // The file is not synced, because no executor survives a crash of the machine.
-Result<void> ExecutorSecrets::write_to(const std::string& folder, Past past) const {
+Result<void> ExecutorSecrets::write_to(const std::string& folder, History past) const {
   const std::string path = folder + kExecutorRoleFile;
   const std::string text = std::string{static_cast<char>(past), ' '} + role_;
   if (read_file(path) == text) return {};

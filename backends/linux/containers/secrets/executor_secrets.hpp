@@ -5,7 +5,7 @@
 //   1. An executor may run tasks of several roles, or it may read from the secret store, but not
 //      both. Whichever is attempted second is refused. Tasks that have ended still count.
 //   2. Before either of the two happens, it is recorded in the file `role` of each TaskFolder that
-//      was passed to keep_in() or recover().
+//      was passed to store_in() or recover().
 //
 // This class is thread-safe.
 #pragma once
@@ -38,23 +38,23 @@ class ExecutorSecrets final : public SecretResolver {
 
   // Stores this object's state in `folder`, now and after each change. `folder` belongs to the
   // executor or to a task of one of its groups, and its container must outlive the agent's process.
-  [[nodiscard]] Result<void> keep_in(const TaskFolder& folder);
+  [[nodiscard]] Result<void> store_in(const TaskFolder& folder);
   void recover(const TaskFolder& folder);
 
  private:
   // Past says what the executor has done so far. Its value is the first character of the file
   // `role`, followed by a space and the role.
-  enum class Past : char { Neither = '-', SeveralRoles = 'r', Secrets = 's' };
+  enum class History : char { Neither = '-', SeveralRoles = 'r', Secrets = 's' };
 
   // The following three functions must be called with the mutex held.
   [[nodiscard]] Result<void> check_one_role() const;
-  [[nodiscard]] Result<void> note(Past past) const;
-  [[nodiscard]] Result<void> write_to(const std::string& folder, Past past) const;
+  [[nodiscard]] Result<void> record(History past) const;
+  [[nodiscard]] Result<void> write_to(const std::string& folder, History past) const;
 
   std::shared_ptr<const SecretResolver> store_;
   mutable std::mutex mutex_;
   std::string role_;
-  mutable Past past_ = Past::Neither;
+  mutable History history_ = History::Neither;
   // The task folders that store this object's state. Each path maps to the id of its container.
   std::map<std::string, std::string> folders_;
 };

@@ -22,7 +22,7 @@ class ArchiveProcess {
 
   // Starts the process. `ended` is called once, when the process has exited or could not be
   // started. At that time, a part of a packed archive may still be unread in the pipe.
-  ArchiveProcess(Reactor& reactor, const ArchiveTerms& terms, Job job,
+  ArchiveProcess(Reactor& reactor, const ArchiveOptions& options, Job job,
                  std::function<void(Result<void>)> ended);
   ArchiveProcess(const ArchiveProcess&) = delete;
   ArchiveProcess& operator=(const ArchiveProcess&) = delete;

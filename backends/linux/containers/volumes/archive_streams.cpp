@@ -14,8 +14,8 @@ namespace {
 // calls `done` exactly once.
 class ArchiveStream : public ArchiveCopy {
  public:
-  ArchiveStream(Reactor& reactor, ArchiveTerms terms, ArchiveDone done)
-      : reactor_(reactor), terms_(std::move(terms)), done_(std::move(done)) {}
+  ArchiveStream(Reactor& reactor, ArchiveOptions options, ArchiveDone done)
+      : reactor_(reactor), options_(std::move(options)), done_(std::move(done)) {}
 
   [[nodiscard]] std::uint64_t bytes() const final { return bytes_; }
 
@@ -23,31 +23,31 @@ class ArchiveStream : public ArchiveCopy {
   // Wraps `callback` so that it does nothing once the copy has failed, has finished, or has been
   // destroyed.
   template <class Callback>
-  auto while_going(Callback callback) {
-    return [going = std::weak_ptr(going_), callback](auto&&... values) {
+  auto while_active(Callback callback) {
+    return [going = std::weak_ptr(active_), callback](auto&&... values) {
       if (!going.expired()) callback(std::forward<decltype(values)>(values)...);
     };
   }
 
   void start(ArchiveProcess::Job job) {
-    runs_ = true;
-    process_.emplace(reactor_, terms_, job, [this](const Result<void>& outcome) {
-      runs_ = false;
+    process_running_ = true;
+    process_.emplace(reactor_, options_, job, [this](const Result<void>& outcome) {
+      process_running_ = false;
       if (!outcome && !failure_) failure_ = {.why = outcome.error().message};
       failure_ ? finish() : process_succeeded();
     });
   }
 
-  void break_off(const std::string& why) {
-    failure_ = {.why = why, .of_network = true};
-    going_ = nullptr;
-    runs_ ? process_->kill() : finish();
+  void abort_copy(const std::string& why) {
+    failure_ = {.why = why, .is_network_error = true};
+    active_ = nullptr;
+    process_running_ ? process_->kill() : finish();
   }
 
   // Ends the copy and calls `done`. The caller must not use this object afterwards, because `done`
   // may destroy it.
   void finish() {
-    going_ = nullptr;
+    active_ = nullptr;
     process_.reset();
     end_connection(failure_);
     std::exchange(done_, nullptr)(std::move(failure_));
@@ -57,22 +57,23 @@ class ArchiveStream : public ArchiveCopy {
   virtual void end_connection(const std::optional<ArchiveFailure>& failure) = 0;
 
   Reactor& reactor_;
-  ArchiveTerms terms_;
+  ArchiveOptions options_;
   std::optional<ArchiveProcess> process_;
-  bool runs_ = false;
+  bool process_running_ = false;
   std::uint64_t bytes_ = 0;
 
  private:
   ArchiveDone done_;
   std::optional<ArchiveFailure> failure_;
-  std::shared_ptr<bool> going_ = std::make_shared<bool>();
+  std::shared_ptr<bool> active_ = std::make_shared<bool>();
 };
 
 class ArchiveSending final : public ArchiveStream {
  public:
-  ArchiveSending(Reactor& reactor, ArchiveTerms terms, std::shared_ptr<HttpExchange> exchange,
+  ArchiveSending(Reactor& reactor, ArchiveOptions options, std::shared_ptr<HttpExchange> exchange,
                  ArchiveDone done)
-      : ArchiveStream(reactor, std::move(terms), std::move(done)), exchange_(std::move(exchange)) {
+      : ArchiveStream(reactor, std::move(options), std::move(done)),
+        exchange_(std::move(exchange)) {
     start(ArchiveProcess::Job::Pack);
     fault_point("send: process started");
     send_next();
@@ -81,21 +82,21 @@ class ArchiveSending final : public ArchiveStream {
   ~ArchiveSending() override { end_connection(ArchiveFailure{.why = "The copy was stopped"}); }
 
  private:
-  static constexpr int kLooksAtSilence = 4;
+  static constexpr int kIdleChecks = 4;
 
   void send_next() {
     process_->read([this](std::optional<std::string> part) {
       if (!part) {
         all_sent_ = true;
-        if (!runs_) process_succeeded();
+        if (!process_running_) process_succeeded();
         return;
       }
       if (!stream_) begin_answer();
       bytes_ += part->size();
       stream_->write(*std::move(part));
-      silent_looks_ = 0;
-      stream_->when_sent(while_going([this] {
-        silent_looks_.reset();
+      idle_checks_ = 0;
+      stream_->when_sent(while_active([this] {
+        idle_checks_.reset();
         fault_point("send: part sent");
         send_next();
       }));
@@ -107,15 +108,15 @@ class ArchiveSending final : public ArchiveStream {
   void begin_answer() {
     stream_ = std::exchange(exchange_, nullptr)
                   ->stream({.headers = {{"Content-Type", "application/x-tar"}}});
-    stream_->on_closed(while_going([this] { break_off("the receiver has disconnected"); }));
+    stream_->on_closed(while_active([this] { abort_copy("the receiver has disconnected"); }));
   }
 
   // Checks periodically whether the receiver has stalled. It counts checks instead of measuring
   // time, so that a pause of this process is not mistaken for a pause of the peer.
   void watch() {
-    reactor_.after(Duration{terms_.silence_max.ns / kLooksAtSilence}, while_going([this] {
-                     if (silent_looks_ && ++*silent_looks_ > kLooksAtSilence)
-                       return break_off("the receiver stopped accepting data: timed out");
+    reactor_.after(Duration{options_.idle_timeout.ns / kIdleChecks}, while_active([this] {
+                     if (idle_checks_ && ++*idle_checks_ > kIdleChecks)
+                       return abort_copy("the receiver stopped accepting data: timed out");
                      watch();
                    }));
   }
@@ -138,7 +139,7 @@ class ArchiveSending final : public ArchiveStream {
   std::shared_ptr<HttpStream> stream_;
   // The number of checks during which the current part has been waiting for the peer. It is unset
   // if no part is waiting.
-  std::optional<int> silent_looks_;
+  std::optional<int> idle_checks_;
   bool all_sent_ = false;
 };
 
@@ -175,12 +176,12 @@ class ArchiveUnpacking : public ArchiveStream {
 
 class ArchiveReceiving final : public ArchiveUnpacking {
  public:
-  ArchiveReceiving(Reactor& reactor, ArchiveTerms terms, std::shared_ptr<HttpExchange> exchange,
+  ArchiveReceiving(Reactor& reactor, ArchiveOptions options, std::shared_ptr<HttpExchange> exchange,
                    ArchiveDone done)
-      : ArchiveUnpacking(reactor, std::move(terms), std::move(done)),
+      : ArchiveUnpacking(reactor, std::move(options), std::move(done)),
         exchange_(std::move(exchange)) {
     begin_unpacking();
-    reactor.post(while_going([this] { receive_next(); }));
+    reactor.post(while_active([this] { receive_next(); }));
   }
   ~ArchiveReceiving() override {
     if (exchange_) exchange_->answer(refused(503, "The copy was stopped"));
@@ -189,9 +190,9 @@ class ArchiveReceiving final : public ArchiveUnpacking {
  private:
   void receive_next() override {
     exchange_->receive(
-        terms_.silence_max, while_going([this](const std::string& text, HttpPart part) {
+        options_.idle_timeout, while_active([this](const std::string& text, HttpPart part) {
           if (part == HttpPart::Broken)
-            return break_off(
+            return abort_copy(
                 "the archive is truncated: the sender disconnected or stopped sending");
           unpack(text, part == HttpPart::Last);
         }));
@@ -207,13 +208,13 @@ class ArchiveReceiving final : public ArchiveUnpacking {
 
 class ArchiveFetching final : public ArchiveUnpacking {
  public:
-  ArchiveFetching(Reactor& reactor, ArchiveTerms terms, const std::string& address,
+  ArchiveFetching(Reactor& reactor, ArchiveOptions options, const std::string& address,
                   const std::string& target, const Caller& caller, ArchiveDone done)
-      : ArchiveUnpacking(reactor, std::move(terms), std::move(done)),
+      : ArchiveUnpacking(reactor, std::move(options), std::move(done)),
         address_(address),
-        download_(std::in_place, reactor, caller, terms_.silence_max) {
+        download_(std::in_place, reactor, caller, options_.idle_timeout) {
     download_->begin(address, target, [this](const Result<unsigned>& status) {
-      if (!status) return break_off(address_ + ": " + status.error().message);
+      if (!status) return abort_copy(address_ + ": " + status.error().message);
       if (*status != 200) return read_refusal(*status, "");
       begin_unpacking();
       receive_next();
@@ -229,13 +230,13 @@ class ArchiveFetching final : public ArchiveUnpacking {
       if (part && !download_->whole() && text.size() < kRefusalBytesMax)
         return read_refusal(status, text);
       while (text.ends_with('\n')) text.pop_back();
-      break_off(text.empty() ? address_ + ": status " + std::to_string(status) : text);
+      abort_copy(text.empty() ? address_ + ": status " + std::to_string(status) : text);
     });
   }
 
   void receive_next() override {
     download_->read([this](Result<std::string> part) {
-      if (!part) return break_off(address_ + ": " + part.error().message);
+      if (!part) return abort_copy(address_ + ": " + part.error().message);
       unpack(*std::move(part), download_->whole());
     });
   }
@@ -250,24 +251,24 @@ class ArchiveFetching final : public ArchiveUnpacking {
 
 }  // namespace
 
-std::unique_ptr<ArchiveCopy> send_archive(Reactor& reactor, ArchiveTerms terms,
+std::unique_ptr<ArchiveCopy> send_archive(Reactor& reactor, ArchiveOptions options,
                                           std::shared_ptr<HttpExchange> exchange,
                                           ArchiveDone done) {
-  return std::make_unique<ArchiveSending>(reactor, std::move(terms), std::move(exchange),
+  return std::make_unique<ArchiveSending>(reactor, std::move(options), std::move(exchange),
                                           std::move(done));
 }
 
-std::unique_ptr<ArchiveCopy> receive_archive(Reactor& reactor, ArchiveTerms terms,
+std::unique_ptr<ArchiveCopy> receive_archive(Reactor& reactor, ArchiveOptions options,
                                              std::shared_ptr<HttpExchange> exchange,
                                              ArchiveDone done) {
-  return std::make_unique<ArchiveReceiving>(reactor, std::move(terms), std::move(exchange),
+  return std::make_unique<ArchiveReceiving>(reactor, std::move(options), std::move(exchange),
                                             std::move(done));
 }
 
-std::unique_ptr<ArchiveCopy> fetch_archive(Reactor& reactor, ArchiveTerms terms,
+std::unique_ptr<ArchiveCopy> fetch_archive(Reactor& reactor, ArchiveOptions options,
                                            const std::string& address, const std::string& target,
                                            const Caller& caller, ArchiveDone done) {
-  return std::make_unique<ArchiveFetching>(reactor, std::move(terms), address, target, caller,
+  return std::make_unique<ArchiveFetching>(reactor, std::move(options), address, target, caller,
                                            std::move(done));
 }
 

@@ -22,7 +22,7 @@
 
 namespace meseta {
 
-struct ArchiveTerms {
+struct ArchiveOptions {
   enum class Use : std::uint8_t {
     Move,
     Client,      // An export or an import by a client.
@@ -37,7 +37,7 @@ struct ArchiveTerms {
   std::uint64_t bytes_max = 0;  // The most disk space that an import may take. 0 means no limit.
   bool has_folders = false;
   // The longest time that the copy waits for the peer to send or accept data.
-  Duration silence_max = minutes(1);
+  Duration idle_timeout = minutes(1);
   services::ImportedPart part = {};
   // The path of the old volume, whose folders other than `part.folder` are copied into the new
   // volume. If empty, no folders are copied.
@@ -61,7 +61,7 @@ class ArchiveCopy {
 struct ArchiveFailure {
   std::string why;
   // True if the network or the peer caused the failure, so that a retry may succeed.
-  bool of_network = false;
+  bool is_network_error = false;
 };
 
 // The callback for the end of a copy, which gets the failure or nothing on success. It is called
@@ -72,19 +72,19 @@ using ArchiveDone = std::function<void(std::optional<ArchiveFailure>)>;
 // Answers the request with an archive of the folder. A failure before the first bytes gives status
 // 500 with the reason. A later failure cuts off the response before its last chunk. Success means
 // that everything was sent, not that it has arrived.
-[[nodiscard]] std::unique_ptr<ArchiveCopy> send_archive(Reactor& reactor, ArchiveTerms terms,
+[[nodiscard]] std::unique_ptr<ArchiveCopy> send_archive(Reactor& reactor, ArchiveOptions options,
                                                         std::shared_ptr<HttpExchange> exchange,
                                                         ArchiveDone done);
 
 // Unpacks the body of a request that was admitted as `streamed`. Answers the request with status
 // 200, or with status 400 and the reason for the failure.
-[[nodiscard]] std::unique_ptr<ArchiveCopy> receive_archive(Reactor& reactor, ArchiveTerms terms,
+[[nodiscard]] std::unique_ptr<ArchiveCopy> receive_archive(Reactor& reactor, ArchiveOptions options,
                                                            std::shared_ptr<HttpExchange> exchange,
                                                            ArchiveDone done);
 
 // Downloads `target` from `address` with a GET, and unpacks it. Any status other than 200 counts as
 // a network failure, with the response body as the reason, and leaves the folder unchanged.
-[[nodiscard]] std::unique_ptr<ArchiveCopy> fetch_archive(Reactor& reactor, ArchiveTerms terms,
+[[nodiscard]] std::unique_ptr<ArchiveCopy> fetch_archive(Reactor& reactor, ArchiveOptions options,
                                                          const std::string& address,
                                                          const std::string& target,
                                                          const Caller& caller, ArchiveDone done);

@@ -49,7 +49,7 @@ Result<PlannedVolume> data_folder_in(const std::string& label, const ContainerCo
   PlannedVolume place{.role = volume.role,
                       .id = volume.id,
                       .folder = std::filesystem::canonical(volume.folder(container.work), error),
-                      .inner = name + "/data",
+                      .inner_path = name + "/data",
                       .target = label.substr(colon + 1, label.size() - colon - 4),
                       .bytes = static_cast<std::uint64_t>(volume.bytes),
                       .read_only = label.ends_with(":ro"),

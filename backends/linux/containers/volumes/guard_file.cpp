@@ -23,7 +23,7 @@ std::string guard_path(const std::string& work, const PersistentVolume& volume) 
 
 // Reserves a disk block in a spare file, which write_guard() frees. A full disk is a reason to move
 // data away, and the move must be able to write the guard.
-void keep_block_for(const std::string& guard) {
+void reserve_block_for(const std::string& guard) {
   const std::string path = guard + ".spare";
   if (access(path.c_str(), F_OK) != 0) std::ofstream(path) << std::string(1'024, ' ');
 }
@@ -48,7 +48,7 @@ Result<void> write_guard(const std::string& work, const PersistentVolume& volume
   const std::string path = guard_path(work, volume);
   ::unlink((path + ".spare").c_str());
   const auto written = write_durably(path, std::string(kGuardFormat) + services::data_bytes(guard));
-  keep_block_for(path);
+  reserve_block_for(path);
   return written ? written : refuse(path + ": " + written.error().message);
 }
 
@@ -64,7 +64,7 @@ Result<void> begin_guard(const std::string& work, const PersistentVolume& volume
 
 Result<void> check_volume_is_usable(const std::string& work, const PersistentVolume& volume) {
   TRY(check_volume_is_ready(work, volume));
-  keep_block_for(guard_path(work, volume));
+  reserve_block_for(guard_path(work, volume));
   const auto guard = read_guard(work, volume);
   const std::string why = guard ? guard->wait_reason() : guard.error().message;
   if (why.empty()) return {};

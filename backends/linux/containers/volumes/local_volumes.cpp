@@ -35,19 +35,19 @@ std::set<std::string> LocalVolumes::Member::folders() const {
 }
 
 VolumeSurvey LocalVolumes::Member::survey(std::set<std::string> claimed) const {
-  VolumeSurvey made{.work = work,
-                    .offered = persistent_volumes_in(agent->total()),
-                    .set_aside = persistent_volumes_in(agent->volume_work()->set_aside),
-                    .claimed = std::move(claimed)};
+  VolumeSurvey prepared{.work = work,
+                        .offered = persistent_volumes_in(agent->total()),
+                        .set_aside = persistent_volumes_in(agent->volume_work()->set_aside),
+                        .claimed = std::move(claimed)};
   agent->info()->resources.for_each([&](const Resource& entry) {
     if (!entry.disk || entry.disk->root.empty()) return;
-    made.disks.push_back({.source = entry.disk->source, .root = entry.disk->root.str()});
+    prepared.disks.push_back({.source = entry.disk->source, .root = entry.disk->root.str()});
   });
-  return made;
+  return prepared;
 }
 
-void LocalVolumes::join(NodeId node, const Agent& agent, const std::string& work,
-                        const std::vector<Record>& records) {
+void LocalVolumes::add_agent(NodeId node, const Agent& agent, const std::string& work,
+                             const std::vector<Record>& records) {
   members_.push_back({node, &agent, work});
   AgentResources stored;
   for (const Record& record : records) {
@@ -64,11 +64,11 @@ void LocalVolumes::join(NodeId node, const Agent& agent, const std::string& work
   }
   for (const PersistentVolume& volume : persistent_volumes_in(stored.total)) {
     if (const auto done = recover_volume_data(work, volume); !done)
-      listener_.failed(done.error().message);
+      listener_.on_failure(done.error().message);
   }
   for (const PersistentVolume& disk : members_.back().survey({}).disks) {
     if (const auto done = remember_mount_point(work, disk); !done)
-      listener_.failed(done.error().message);
+      listener_.on_failure(done.error().message);
   }
   if (members_.size() == 1) survey_at_intervals();
 }
@@ -117,7 +117,7 @@ void LocalVolumes::answer(NodeId agent, const Uuid& request, const Result<void>&
   if (!result) {
     status.state = OperationState::Failed;
     status.message = Text(result.error().message);
-    listener_.failed(result.error().message);
+    listener_.on_failure(result.error().message);
   }
   reactor_.loop().post(agent, OperationUpdate{std::move(status)}, reactor_.clock().now());
   reactor_.turn();
@@ -172,7 +172,7 @@ void LocalVolumes::survey() {
         for (const SurveyedVolume& one : surveyed_) {
           if (one.state != SurveyedVolume::State::Ready &&
               !before.contains({one.path, one.state})) {
-            listener_.troubled(one);
+            listener_.on_problem(one);
           }
         }
       });

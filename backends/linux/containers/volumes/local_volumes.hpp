@@ -21,9 +21,9 @@ class LocalVolumes final : public VolumeStore {
  public:
   struct Listener {
     // Called when a volume has newly become missing or unknown.
-    std::function<void(const SurveyedVolume&)> troubled;
+    std::function<void(const SurveyedVolume&)> on_problem;
     // Called when the data of a volume could not be created or removed.
-    std::function<void(const std::string& why)> failed;
+    std::function<void(const std::string& why)> on_failure;
   };
 
   // `reactor` must outlive this object, and must not run after this object has been destroyed.
@@ -33,12 +33,12 @@ class LocalVolumes final : public VolumeStore {
 
   // Adds an agent that will start with the checkpointed `records`, and recovers the data of the
   // volumes in those records.
-  void join(NodeId node, const Agent& agent, const std::string& work,
-            const std::vector<Record>& records);
+  void add_agent(NodeId node, const Agent& agent, const std::string& work,
+                 const std::vector<Record>& records);
   void change(NodeId agent, const ApplyOperation& request) override;
 
   // Returns a survey that is ready to run for one agent. `agent` is the agent's index in the order
-  // of the calls of join().
+  // of the calls of add_agent().
   [[nodiscard]] VolumeSurvey survey_of(std::size_t agent) const;
   // Returns the number of volumes that were in `state` at the latest survey.
   [[nodiscard]] std::uint64_t count(SurveyedVolume::State state) const;

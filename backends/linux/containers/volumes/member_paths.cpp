@@ -19,10 +19,10 @@ const PersistentVolume* volume_missed_by(const MemberPaths& user, const MemberPa
   for (const PersistentVolume& volume : owner.volumes) {
     if (volume.holder == PersistentVolume::Holder::Group) continue;
     for (const std::string& source : user.sources) {
-      const bool inside = path_holds(volume.target, source);
-      if (!inside && !path_holds(source, volume.target)) continue;
+      const bool inside = path_contains(volume.target, source);
+      if (!inside && !path_contains(source, volume.target)) continue;
       const auto is_there = [&](const PersistentVolume& own) {
-        return path_holds(own.target, inside ? source : volume.target);
+        return path_contains(own.target, inside ? source : volume.target);
       };
       if (std::none_of(user.volumes.begin(), user.volumes.end(), is_there)) return &volume;
     }
@@ -30,9 +30,9 @@ const PersistentVolume* volume_missed_by(const MemberPaths& user, const MemberPa
   return nullptr;
 }
 
-// Returns the folder of the records that note_in() writes. Each record is a symbolic link with the
-// text ID/PATH, because a crash cannot leave a link half written.
-std::string notes_of_members(const std::string& parent) {
+// Returns the folder of the records that record_in() writes. Each record is a symbolic link with
+// the text ID/PATH, because a crash cannot leave a link half written.
+std::string member_records_folder(const std::string& parent) {
   return parent + "/" + kMemberLinks + "/.volumes";
 }
 
@@ -41,7 +41,7 @@ std::string notes_of_members(const std::string& parent) {
 MemberPaths MemberPaths::of(const ContainerConfig& container) {
   MemberPaths paths{.volumes = container.persistent, .sources = {}};
   for (PersistentVolume& volume : paths.volumes) volume.target = tidy_path(volume.target);
-  for (const api::Container::Volume& volume : container.wants.volumes) {
+  for (const api::Container::Volume& volume : container.spec.volumes) {
     if (volume.from == api::Container::Volume::From::Parent)
       paths.sources.push_back(tidy_path(volume.path));
   }
@@ -67,19 +67,19 @@ MemberPaths MemberPaths::of(const ContainerPlan& plan, const std::string& parent
   for (auto at = request.find(above); at != std::string::npos; at = request.find(above, at)) {
     at += above.size();
     const std::string source = tidy_path(request.substr(at, request.find_first_of(":\"", at) - at));
-    if (!path_holds(kMemberSandboxes, source)) paths.sources.push_back(source);
+    if (!path_contains(kMemberSandboxes, source)) paths.sources.push_back(source);
   }
   return paths;
 }
 
-Result<void> MemberPaths::check_beside(MemberPaths other, const std::string& name) const {
+Result<void> MemberPaths::check_against(MemberPaths other, const std::string& name) const {
   for (const PersistentVolume& common : volumes) {
     if (common.holder != PersistentVolume::Holder::Group) continue;
     const auto same = [&](const auto& one) {
       return one.id == common.id && one.role == common.role;
     };
-    const auto its = std::find_if(other.volumes.begin(), other.volumes.end(), same);
-    if (its != other.volumes.end()) *its = common;
+    const auto match = std::find_if(other.volumes.begin(), other.volumes.end(), same);
+    if (match != other.volumes.end()) *match = common;
   }
   const auto refusal = [&](const PersistentVolume& volume, const std::string& why) {
     return refuse("persistent volume '" + volume.id + "' at '" + volume.target + "': " + why +
@@ -99,7 +99,7 @@ Result<void> MemberPaths::check_beside(MemberPaths other, const std::string& nam
   return {};
 }
 
-Result<void> MemberPaths::check_after(const MemberPaths& earlier) const {
+Result<void> MemberPaths::check_against_ended(const MemberPaths& earlier) const {
   const PersistentVolume* const volume = volume_missed_by(*this, earlier);
   if (volume == nullptr) return {};
   return refuse("persistent volume '" + volume->id + "' at '" + volume->target +
@@ -115,8 +115,8 @@ void MemberPaths::add_volumes_of(const MemberPaths& task) {
   }
 }
 
-Result<void> MemberPaths::note_in(const std::string& parent) const {
-  const std::string notes = notes_of_members(parent);
+Result<void> MemberPaths::record_in(const std::string& parent) const {
+  const std::string notes = member_records_folder(parent);
   for (const PersistentVolume& volume : volumes) {
     if (volume.holder == PersistentVolume::Holder::Group) continue;
     std::error_code error;
@@ -130,9 +130,9 @@ Result<void> MemberPaths::note_in(const std::string& parent) const {
   return {};
 }
 
-MemberPaths MemberPaths::noted_in(const std::string& parent) {
+MemberPaths MemberPaths::recorded_in(const std::string& parent) {
   MemberPaths paths;
-  for_each_entry(notes_of_members(parent), [&](const std::string& note) {
+  for_each_entry(member_records_folder(parent), [&](const std::string& note) {
     std::error_code error;
     const std::string text = std::filesystem::read_symlink(note, error);
     if (const std::size_t slash = text.find('/'); slash != std::string::npos)

@@ -28,18 +28,18 @@ struct MemberPaths {
   [[nodiscard]] bool empty() const { return volumes.empty() && sources.empty(); }
   // Checks this new task against the task `other`, which is named `name`. Fails if either task
   // names the path of a volume that only the other task has.
-  [[nodiscard]] Result<void> check_beside(MemberPaths other, const std::string& name) const;
+  [[nodiscard]] Result<void> check_against(MemberPaths other, const std::string& name) const;
   // Fails if this new task names the path of a volume in `earlier`, which holds the volumes of
   // tasks that have ended.
-  [[nodiscard]] Result<void> check_after(const MemberPaths& earlier) const;
+  [[nodiscard]] Result<void> check_against_ended(const MemberPaths& earlier) const;
   // Adds the volumes of `task` that do not belong to its executor, keeping only one volume for each
   // path.
   void add_volumes_of(const MemberPaths& task);
 
   // Records this task's volumes in its executor's sandbox `parent`, so that the agent can read them
-  // with noted_in() after a restart.
-  [[nodiscard]] Result<void> note_in(const std::string& parent) const;
-  [[nodiscard]] static MemberPaths noted_in(const std::string& parent);
+  // with recorded_in() after a restart.
+  [[nodiscard]] Result<void> record_in(const std::string& parent) const;
+  [[nodiscard]] static MemberPaths recorded_in(const std::string& parent);
 };
 
 }  // namespace meseta

@@ -39,27 +39,29 @@ bool agent_can_mount() {
 // Returns true if one path is equal to or inside the other. An empty path stands for the whole
 // sandbox, and overlaps every path.
 bool paths_overlap(const std::string& a, const std::string& b) {
-  return a.empty() || b.empty() || path_holds(a, b) || path_holds(b, a);
+  return a.empty() || b.empty() || path_contains(a, b) || path_contains(b, a);
 }
 
 Result<void> check_place_paths(const PlannedVolume& place) {
   if (!is_plain_path(place.target.substr(place.in_sandbox() ? 0 : 1))) {
     return refuse(place.error("container_path: expected a path such as data, without .."));
   }
-  if (place.inner.empty() || is_plain_path(place.inner)) return {};
-  return refuse(place.error("'" + place.inner + "': expected a path in the volume without .."));
+  if (place.inner_path.empty() || is_plain_path(place.inner_path)) return {};
+  return refuse(
+      place.error("'" + place.inner_path + "': expected a path in the volume without .."));
 }
 
-// Adds to `places` the paths at which `volumes` become visible through the mount `wanted`. Returns
-// true if the source of `wanted` lies entirely within one of the volumes, so that the new place
-// replaces `wanted`.
+// Adds to `volume_mounts` the paths at which `volumes` become visible through the mount `wanted`.
+// Returns true if the source of `wanted` lies entirely within one of the volumes, so that the new
+// place replaces `wanted`.
 bool add_places_through(const WantedVolume& wanted, const VolumePlaces& volumes,
                         VolumePlaces& places) {
   const std::string source = tidy_path(wanted.path);
   for (PlannedVolume place : volumes) {
     if (!place.in_sandbox() || !paths_overlap(source, place.target)) continue;
-    const bool is_inside = path_holds(place.target, source);
-    if (is_inside) place.inner = source.substr(std::min(source.size(), place.target.size() + 1));
+    const bool is_inside = path_contains(place.target, source);
+    if (is_inside)
+      place.inner_path = source.substr(std::min(source.size(), place.target.size() + 1));
     place.target =
         tidy_path(wanted.target + (is_inside ? "" : "/" + place.target.substr(source.size())));
     place.read_only = place.read_only || wanted.read_only;
@@ -70,14 +72,14 @@ bool add_places_through(const WantedVolume& wanted, const VolumePlaces& volumes,
 }
 
 Result<void> check_place_is_free(const PlannedVolume& place, const ContainerConfig& container) {
-  for (const PlannedVolume& other : container.places) {
+  for (const PlannedVolume& other : container.volume_mounts) {
     const bool collide = place.in_sandbox() ? paths_overlap(place.target, other.target)
                                             : place.target == other.target;
     if (collide)
       return refuse(
           place.error("container_path: it overlaps the container_path of '" + other.id + "'"));
   }
-  for (const WantedVolume& other : container.wants.volumes) {
+  for (const WantedVolume& other : container.spec.volumes) {
     if (tidy_path(other.target) != place.target) continue;
     return refuse(place.error("two volumes have this container_path"));
   }
@@ -87,23 +89,24 @@ Result<void> check_place_is_free(const PlannedVolume& place, const ContainerConf
 Result<void> add_volume_place(const PlannedVolume& place, ContainerConfig& container) {
   TRY(check_place_paths(place));
   TRY(check_place_is_free(place, container));
-  if (container.places.size() == kVolumePlacesMax) return refuse("expected at most 256 volumes");
-  const bool in_docker = container.wants.type == api::Container::Type::Docker;
+  if (container.volume_mounts.size() == kVolumePlacesMax)
+    return refuse("expected at most 256 volumes");
+  const bool in_docker = container.spec.type == api::Container::Type::Docker;
   // The Docker engine opens the path as root, and by then another task could have replaced the
   // inner folder with a symbolic link.
-  if (in_docker && place.shared && !place.inner.empty() && !has_data_folders(place.id)) {
-    return refuse(
-        place.error("Docker mounts a shared volume only as a whole, not '" + place.inner + "'"));
+  if (in_docker && place.shared && !place.inner_path.empty() && !has_data_folders(place.id)) {
+    return refuse(place.error("Docker mounts a shared volume only as a whole, not '" +
+                              place.inner_path + "'"));
   }
   if (in_docker || !place.in_sandbox()) {
-    container.wants.volumes.push_back({.from = WantedVolume::From::Provided,
-                                       .path = place.source(),
-                                       .target = place.target,
-                                       .read_only = place.read_only});
+    container.spec.volumes.push_back({.from = WantedVolume::From::Provided,
+                                      .path = place.source(),
+                                      .target = place.target,
+                                      .read_only = place.read_only});
   } else if (!agent_can_mount()) {
     TRY(allow_link_to(place, container.owner ? container.owner->uid : geteuid()));
   }
-  container.places.push_back(place);
+  container.volume_mounts.push_back(place);
   return {};
 }
 
@@ -132,7 +135,7 @@ Result<PlannedVolume> place_of_volume(const PersistentVolume& volume, const std:
   return place;
 }
 
-Result<void> check_passing_place(const PlannedVolume& place, const api::Container& wants) {
+Result<void> check_hot_mountable(const PlannedVolume& place, const api::Container& wants) {
   const auto uses_path = [&](const WantedVolume& other) {
     return paths_overlap(tidy_path(other.target), place.target) ||
            (other.from == WantedVolume::From::Sandbox &&
@@ -170,7 +173,7 @@ Result<void> allow_link_to(const PlannedVolume& place, unsigned uid) {
 
 Result<void> place_persistent_volumes(ContainerConfig& container) {
   using Holder = PersistentVolume::Holder;
-  if (std::max(container.persistent.size(), container.wants.volumes.size()) > kVolumePlacesMax) {
+  if (std::max(container.persistent.size(), container.spec.volumes.size()) > kVolumePlacesMax) {
     return refuse("expected at most 256 volumes");
   }
   VolumePlaces own;
@@ -182,14 +185,14 @@ Result<void> place_persistent_volumes(ContainerConfig& container) {
     // A problem with a task's volume must not fail the executor's launch. The task itself is
     // refused later.
     if (volume.holder == Holder::Task) {
-      if (place && check_passing_place(*place, container.wants)) of_tasks.push_back(*place);
+      if (place && check_hot_mountable(*place, container.spec)) of_tasks.push_back(*place);
       continue;
     }
     TRY(place);
     (volume.holder == Holder::Group ? of_group : own).push_back(*std::move(place));
   }
   VolumePlaces places = own;
-  std::erase_if(container.wants.volumes, [&](const WantedVolume& wanted) {
+  std::erase_if(container.spec.volumes, [&](const WantedVolume& wanted) {
     if (wanted.from == WantedVolume::From::Sandbox) return add_places_through(wanted, own, places);
     return wanted.from == WantedVolume::From::Parent &&
            (add_places_through(wanted, of_group, places) ||
@@ -207,7 +210,7 @@ Result<void> place_persistent_volumes(ContainerConfig& container) {
 }
 
 void plan_persistent_volumes(const ContainerConfig& container, ContainerPlan& plan) {
-  plan.volumes = container.places;
+  plan.volumes = container.volume_mounts;
   for (const PlannedVolume& place : plan.volumes) {
     if (has_data_folders(place.id)) plan.local_volumes.push_back(place.source());
   }
@@ -216,7 +219,7 @@ void plan_persistent_volumes(const ContainerConfig& container, ContainerPlan& pl
   for (const PlannedVolume& place : plan.volumes) {
     if (!place.in_sandbox()) continue;
     const auto is_inside = [&](const auto& mount) {
-      return path_holds(place.target, mount.target);
+      return path_contains(place.target, mount.target);
     };
     plan.mounts.insert(std::find_if(plan.mounts.begin(), plan.mounts.end(), is_inside),
                        {.kind = ContainerPlan::Mount::Kind::Provided,

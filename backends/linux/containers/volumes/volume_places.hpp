@@ -28,7 +28,7 @@ void plan_persistent_volumes(const ContainerConfig& container, ContainerPlan& pl
                                                     const std::string& work);
 // Fails if `place` cannot be added to and removed from a running container with the settings
 // `wants`.
-[[nodiscard]] Result<void> check_passing_place(const PlannedVolume& place,
+[[nodiscard]] Result<void> check_hot_mountable(const PlannedVolume& place,
                                                const api::Container& wants);
 // Lets the user `uid` follow a symbolic link to the volume, for a container that gets a link
 // instead of a mount. Fails if the place is read-only, because a link cannot enforce that.

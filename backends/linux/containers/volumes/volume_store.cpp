@@ -58,21 +58,21 @@ class VolumeData {
   [[nodiscard]] Result<void> check_vacant() const {
     TRY(check_names());
     if (is_mount()) TRY(identify());
-    if (volume_.source == DiskSource::Path && access(all_of_disk().c_str(), F_OK) != 0) {
+    if (volume_.source == DiskSource::Path && access(disk_folder().c_str(), F_OK) != 0) {
       for (const VolumeNote& note : VolumeNote::all(work_)) {
         if (note.volume.source != DiskSource::Path || note.volume.root != volume_.root) continue;
-        return refuse(all_of_disk() +
+        return refuse(disk_folder() +
                       " is missing, although other volumes were created in it; mount the disk");
       }
     }
-    if (!holds_data(folder_) || to_adopt()) return {};
+    if (!holds_data(folder_) || should_adopt()) return {};
     return refuse(folder_ +
                   " contains data that belongs to no known volume; adopt or remove the data");
   }
 
   // Returns true if the folder has a valid `.meseta-adopt` file for this volume. The file is
   // checked carefully, because a task may have created it as a link, a pipe or a huge file.
-  [[nodiscard]] bool to_adopt() const {
+  [[nodiscard]] bool should_adopt() const {
     const Descriptor file(
         open((folder_ + kAdoptionFile).c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
     struct stat about {};
@@ -87,9 +87,9 @@ class VolumeData {
 
   [[nodiscard]] Result<void> make() const {
     if (!is_mount()) {
-      TRY(make_durable_folder(all_of_disk(), 0700));
-      TRY(make_durable_folder(all_of_disk() + "/roles", 0755));
-      TRY(make_durable_folder(all_of_role(), 0755));
+      TRY(make_durable_folder(disk_folder(), 0700));
+      TRY(make_durable_folder(disk_folder() + "/roles", 0755));
+      TRY(make_durable_folder(role_folder(), 0755));
       TRY(make_durable_folder(folder_, 0755));
     }
     TRY(remember_mount_point(work_, volume_));
@@ -107,8 +107,8 @@ class VolumeData {
       return written;
     }
     fault_point("create: note written");
-    TRY(begin_guard(work_, volume_, to_adopt()));
-    if (to_adopt() && ::unlink((folder_ + kAdoptionFile).c_str()) != 0) {
+    TRY(begin_guard(work_, volume_, should_adopt()));
+    if (should_adopt() && ::unlink((folder_ + kAdoptionFile).c_str()) != 0) {
       return refuse(folder_ + kAdoptionFile + ": " + strerror(errno));
     }
     return sync_entries_of(folder_);
@@ -122,10 +122,10 @@ class VolumeData {
     if (done && note) {
       TRY(remove_data(note->mode, stopped));
     } else if (!holds_data(folder_)) {
-      const bool has_disk = !is_mount() && access(all_of_disk().c_str(), F_OK) == 0;
+      const bool has_disk = !is_mount() && access(disk_folder().c_str(), F_OK) == 0;
       if (has_disk || !note) done = {};
-      if (has_disk && access(all_of_role().c_str(), F_OK) == 0)
-        done = sync_entries_of(all_of_role());
+      if (has_disk && access(role_folder().c_str(), F_OK) == 0)
+        done = sync_entries_of(role_folder());
     }
     fault_point("destroy: data removed");
     if (note) note->remove(work_);
@@ -135,9 +135,9 @@ class VolumeData {
 
  private:
   [[nodiscard]] bool is_mount() const { return volume_.source == DiskSource::Mount; }
-  [[nodiscard]] std::string all_of_role() const { return folder_.substr(0, folder_.rfind('/')); }
-  [[nodiscard]] std::string all_of_disk() const {
-    return std::filesystem::path(all_of_role()).parent_path().parent_path();
+  [[nodiscard]] std::string role_folder() const { return folder_.substr(0, folder_.rfind('/')); }
+  [[nodiscard]] std::string disk_folder() const {
+    return std::filesystem::path(role_folder()).parent_path().parent_path();
   }
 
   [[nodiscard]] Result<void> check_names() const {
@@ -178,11 +178,11 @@ class VolumeData {
   // none to keep. A task's user may have become its owner.
   [[nodiscard]] ino_t lost_and_found() const {
     struct statx about {};
-    const bool stays = statx(AT_FDCWD, (folder_ + kLostAndFound).c_str(), AT_SYMLINK_NOFOLLOW,
-                             STATX_BASIC_STATS, &about) == 0 &&
-                       S_ISDIR(about.stx_mode) && (about.stx_uid == 0 || geteuid() == 0) &&
-                       (about.stx_attributes & STATX_ATTR_MOUNT_ROOT) == 0;
-    return stays ? about.stx_ino : 0;
+    const bool is_kept = statx(AT_FDCWD, (folder_ + kLostAndFound).c_str(), AT_SYMLINK_NOFOLLOW,
+                               STATX_BASIC_STATS, &about) == 0 &&
+                         S_ISDIR(about.stx_mode) && (about.stx_uid == 0 || geteuid() == 0) &&
+                         (about.stx_attributes & STATX_ATTR_MOUNT_ROOT) == 0;
+    return is_kept ? about.stx_ino : 0;
   }
 
   [[nodiscard]] Result<void> remove_data(mode_t mode, const std::atomic<bool>& stopped) const {
@@ -201,7 +201,7 @@ class VolumeData {
     if (holds_data(folder_))
       return refuse(folder_ + ": " + strerror(error == 0 ? ENOTEMPTY : error));
     if (is_mount()) reset_rights(folder_, mode);
-    return sync_entries_of(is_mount() ? folder_ : all_of_role());
+    return sync_entries_of(is_mount() ? folder_ : role_folder());
   }
 
   // Fails if the volume's folder is a symbolic link to data. The link can point anywhere, so the
@@ -264,7 +264,7 @@ Result<void> remember_mount_point(const std::string& work, const PersistentVolum
 }
 
 Result<void> recover_volume_data(const std::string& work, const PersistentVolume& volume) {
-  if (VolumeNote::of(work, volume) && !VolumeData(work, volume).to_adopt()) return {};
+  if (VolumeNote::of(work, volume) && !VolumeData(work, volume).should_adopt()) return {};
   return create_volume_data(work, {volume});
 }
 

@@ -116,7 +116,7 @@ HttpResponse ContainerPage::make() const {
 
 void ContainerPage::write(const RunTask& run, const HostLauncher::RunningContainer& container,
                           JsonWriter& json) const {
-  const SandboxPlace place = sandbox_place("", run);
+  const SandboxLocation place = sandbox_location("", run);
   const auto fits = [](const std::string& wanted, std::string_view id) {
     return wanted.empty() || wanted == id;
   };

@@ -211,10 +211,10 @@ std::optional<Descriptor> open_in_volume(const std::string& work, const std::str
     const std::string above = group.empty() ? "" : sandbox.substr(group.size() + 1) + "/";
     for (const PlannedVolume& volume : folder.plan().volumes) {
       const std::string place = above + volume.target;
-      if (!volume.in_sandbox() || !path_holds(place, file)) continue;
+      if (!volume.in_sandbox() || !path_contains(place, file)) continue;
       const Descriptor whole(
           open(volume.folder.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
-      return open_within(whole.get(), "./" + volume.inner + file.substr(place.size()),
+      return open_within(whole.get(), "./" + volume.inner_path + file.substr(place.size()),
                          O_RDONLY | O_NONBLOCK, kBelowWithoutLinks);
     }
   }

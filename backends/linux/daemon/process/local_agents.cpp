@@ -157,20 +157,20 @@ LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& op
                   }),
       health_(services, sandbox_gc_),
       executors_(services.reactor, services.router, *launcher_, options.security.executors) {
-  volumes_ = std::make_shared<LocalVolumes>(services.reactor, options.sandbox_gc.pause,
+  volumes_ = std::make_shared<LocalVolumes>(services.reactor, options.sandbox_gc.interval,
                                             logging_volumes(services.log));
   transport_.set_registration_hint(registration_hint(options));
   transport_.set_tasks([this](NodeId node, const TaskId& task) {
     const auto found = std::ranges::find(nodes_, node);
     return found == nodes_.end() ? nullptr : agents_[found - nodes_.begin()]->find_task(task);
   });
-  launcher_->listen(transport_.listener());
+  launcher_->add_listener(transport_.listener());
   services.reactor.loop().attach_volumes(*volumes_);
   launcher_->on_full_disk([this](std::function<void()> done) { sandbox_gc_.run(std::move(done)); });
 }
 
 LocalAgents::~LocalAgents() {
-  for (const NodeId node : nodes_) launcher_->leave(node);
+  for (const NodeId node : nodes_) launcher_->remove_agent(node);
 }
 
 Result<std::string> LocalAgents::add(const DaemonInfo& info) {
@@ -224,14 +224,14 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
       .pid = "slave(" + std::to_string(index + 1) + ")@" + endpoint,
       .tokens = *tokens,
       .tasks_of = std::bind_front(tasks_of_executor, std::cref(agent))};
-  TRY(launcher_->join(node, folder, access));
-  volumes_->join(node, agent, folder, *records);
+  TRY(launcher_->add_agent(node, folder, access));
+  volumes_->add_agent(node, agent, folder, *records);
   if (index == 0 && !options_.launcher) check_service(services_);
   transport_.set_ip(info.ip);
   transport_.set_ip6(options_.ip6);
   executors_.add(node, *tokens);
   TRY(receive_v0(access.pid, folder));
-  const KeptFiles kept = ContainerLauncher::kept_files(options_.sandboxes, folder);
+  const DownloadCaches kept = ContainerLauncher::kept_files(options_.sandboxes, folder);
   sandbox_gc_.add(folder, kept);
   caches_.insert(kept.fetched);
   status_.recovery = status_.recovery + (services_.reactor.clock().now() - begin);

@@ -28,11 +28,12 @@ std::string obstacle_of_flags(const DaemonOptions& options) {
 NetworkLink::NetworkLink(Parts parts)
     : parts_(std::move(parts)), network_(parts_.options.containers.private_network) {
   const DaemonOptions& options = parts_.options;
-  network_->start({.work = options.work,
-                   .port = options.port,
-                   .offered_ports = options.resources.ports().list(),
-                   .obstacle = obstacle_of_flags(options),
-                   .reported = [this] { parts_.reactor.post([this] { send_report(); }); }});
+  network_->start(
+      {.work = options.work,
+       .port = options.port,
+       .offered_ports = options.resources.ports().list(),
+       .problem = obstacle_of_flags(options),
+       .on_report_changed = [this] { parts_.reactor.post([this] { send_report(); }); }});
   if (parts_.remote_master != nullptr) {
     parts_.remote_master->on_network([this](std::string_view bytes) { receive(bytes); },
                                      [this] { return to_bytes(network_->report()); });

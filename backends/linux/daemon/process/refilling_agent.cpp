@@ -138,7 +138,7 @@ void RefillingAgent::finish(const TaskId& task, const Request& request,
 void RefillingAgent::pause(const TaskId& task, const std::vector<int>& receivers, Duration left) {
   services_.reactor.after(kSignalPause, [this, task, receivers, left] {
     const bool waits =
-        left > kSignalPause && std::any_of(receivers.begin(), receivers.end(), is_at_work);
+        left > kSignalPause && std::any_of(receivers.begin(), receivers.end(), is_busy);
     waits ? pause(task, receivers, left - kSignalPause) : serve_next(task);
   });
 }

@@ -63,7 +63,7 @@ bool has_container_with(const std::string& work, const PersistentVolume& volume)
   for (const TaskFolder& task : TaskFolder::leftovers(work, true)) {
     const InitFolder folder(task.path());
     for (const PlannedVolume& one : folder.plan().volumes) {
-      if (one.id == volume.id && one.role == volume.role && folder.attended()) return true;
+      if (one.id == volume.id && one.role == volume.role && folder.has_live_init()) return true;
     }
   }
   return false;
@@ -205,15 +205,15 @@ VolumeTransfers::Work& VolumeTransfers::work_for(const Asked& asked,
   return work;
 }
 
-ArchiveTerms VolumeTransfers::terms_of(const Work& work) const {
+ArchiveOptions VolumeTransfers::terms_of(const Work& work) const {
   const auto& [node, order, volume, folder, replaced] = work.asked;
   const bool moves = order.kind == Ordered::Seal || order.kind == Ordered::Fetch;
   const bool keeps = order.kind == Ordered::Receive && !order.part.folder.empty();
   return {.program = program_,
           .folder = volume.folder(folder),
-          .use = moves        ? ArchiveTerms::Use::Move
-                 : order.live ? ArchiveTerms::Use::LiveClient
-                              : ArchiveTerms::Use::Client,
+          .use = moves        ? ArchiveOptions::Use::Move
+                 : order.live ? ArchiveOptions::Use::LiveClient
+                              : ArchiveOptions::Use::Client,
           .bytes_max = moves ? 0 : static_cast<std::uint64_t>(volume.bytes),
           .has_folders = has_data_folders(volume.id),
           .part = order.part,
@@ -240,8 +240,8 @@ ArchiveDone VolumeTransfers::ending(const Work& work) {
     const Ordered kind = name.second;
     if (failure) {
       its.failure = failure->why.substr(0, kFailureSizeMax);
-      its.state =
-          failure->of_network && kind == Ordered::Fetch ? WorkState::Broken : WorkState::Failed;
+      its.state = failure->is_network_error && kind == Ordered::Fetch ? WorkState::Broken
+                                                                      : WorkState::Failed;
       services_.log.write(LogLevel::Warning, "volume_not_copied",
                           {{"id", its.asked.volume.id}, {"why", its.failure}});
       if (its.state == WorkState::Failed && (kind == Ordered::Fetch || kind == Ordered::Receive))

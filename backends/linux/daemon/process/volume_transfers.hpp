@@ -75,7 +75,7 @@ class VolumeTransfers {
   void go_on(const Asked& asked, services::DataAnswer answer);
   [[nodiscard]] Work& work_for(const Asked& asked, const services::VolumeGuard& guard);
   void fetch(Work& work);
-  [[nodiscard]] ArchiveTerms terms_of(const Work& work) const;
+  [[nodiscard]] ArchiveOptions terms_of(const Work& work) const;
   [[nodiscard]] ArchiveDone ending(const Work& work);
   void empty_copy(const Asked& asked) const;
   void note_filled(Work& work);

@@ -22,11 +22,11 @@ class ScriptLauncher final : public HostLauncher {
   explicit ScriptLauncher(std::unique_ptr<HostLauncher> launcher)
       : launcher_(std::move(launcher)) {}
 
-  [[nodiscard]] Result<void> join(NodeId agent, std::string work,
-                                  std::optional<Access> access) override {
-    return launcher_->join(agent, std::move(work), std::move(access));
+  [[nodiscard]] Result<void> add_agent(NodeId agent, std::string work,
+                                       std::optional<Access> access) override {
+    return launcher_->add_agent(agent, std::move(work), std::move(access));
   }
-  void leave(NodeId agent) override { launcher_->leave(agent); }
+  void remove_agent(NodeId agent) override { launcher_->remove_agent(agent); }
 
   void launch(NodeId agent, const RunTask& run) override;
   void check(NodeId agent, const RunTask& run, CheckPurpose purpose) override {

@@ -12,12 +12,12 @@ void DockerBody::set_limit(const std::string& name, std::int64_t soft, std::int6
   limits[name] = limit.text();
 }
 
-void DockerBody::order(const std::string& name, const std::string& value) {
+void DockerBody::add_order(const std::string& name, const std::string& value) {
   orders.push_back(name + "=" + value);
 }
 
-void DockerBody::need_version(int minor, const std::string& parameter) {
-  order(keeper_protocol::kVersion, std::to_string(minor) + " " + parameter);
+void DockerBody::require_version(int minor, const std::string& parameter) {
+  add_order(keeper_protocol::kVersion, std::to_string(minor) + " " + parameter);
 }
 
 std::string DockerBody::text() const {

@@ -23,10 +23,10 @@ struct DockerBody {
 
   // Sets the ulimit `name`. A value of -1 means unlimited.
   void set_limit(const std::string& name, std::int64_t soft, std::int64_t hard);
-  void order(const std::string& name, const std::string& value);
+  void add_order(const std::string& name, const std::string& value);
   // Records that `parameter` needs version 1.`minor` of the Docker API. An older engine would
   // silently ignore the parameter, so the launch fails there instead.
-  void need_version(int minor, const std::string& parameter);
+  void require_version(int minor, const std::string& parameter);
 
   // Returns the body for POST /containers/create.
   [[nodiscard]] std::string text() const;

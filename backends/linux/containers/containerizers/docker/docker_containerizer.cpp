@@ -23,23 +23,23 @@ DockerContainerizer::DockerContainerizer(Reactor& reactor, std::string keeper,
 
 Preparation DockerContainerizer::prepare(const ContainerConfig& container) const {
   using Answer = Preparation::Answer;
-  if (container.wants.type != api::Container::Type::Docker) {
-    return {.answer = Answer::PassedOn,
-            .why = "the task does not ask for a Docker container",
+  if (container.spec.type != api::Container::Type::Docker) {
+    return {.answer = Answer::Unsupported,
+            .reason = "the task does not ask for a Docker container",
             .plan = {}};
   }
   ContainerPlan plan;
   if (auto done = EngineIsolator(options_).prepare(container, plan); !done) {
-    return {.answer = Answer::Refused, .why = done.error().message, .plan = {}};
+    return {.answer = Answer::Refused, .reason = done.error().message, .plan = {}};
   }
   return {.plan = std::move(plan)};
 }
 
 void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callbacks callbacks) {
-  auto its = std::any_cast<ContainerPlan>(std::move(plan));
+  auto docker_plan = std::any_cast<ContainerPlan>(std::move(plan));
   // Drop the agent's PATH, because the image has its own.
   std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
-  launch.variables.push_back("MESOS_CONTAINER_NAME=" + its.docker.name);
+  launch.variables.push_back("MESOS_CONTAINER_NAME=" + docker_plan.docker.name);
   const bool is_instance = std::ranges::any_of(launch.command.environment, [](const auto& one) {
     return one.starts_with("SERVICE_VERSION=");
   });
@@ -54,28 +54,28 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   // not in the request, which is stored on disk with the plan.
   auto request = docker_request(launch.container, launch.command,
                                 {launch.folder.work(), launch.folder.path()}, options_);
-  its.docker.record = launch.folder.path() + init_protocol::kDockerFile;
+  docker_plan.docker.record = launch.folder.path() + init_protocol::kDockerFile;
   std::vector<std::string>& arguments = launch.command.argv;
   arguments = {std::to_string(options_.timeout / milliseconds(1)),
                keeper_protocol::kVariables + std::string("=own")};
   arguments.push_back(keeper_protocol::kFreeMilli + ("=" + std::to_string(options_.free_milli)));
   // Only for instances of services does an outside `docker stop` count as a kill. The tasks of
   // other frameworks get TASK_FINISHED in that case, as they do in Mesos.
-  if (is_instance) arguments.push_back(keeper_protocol::kTellsStops + std::string("=true"));
+  if (is_instance) arguments.push_back(keeper_protocol::kDetectsStops + std::string("=true"));
   if (request) {
-    its.docker.request = std::move(request->body);
+    docker_plan.docker.request = std::move(request->body);
     arguments.insert(arguments.end(), request->orders.begin(), request->orders.end());
   } else {
     // The request was valid in prepare(), but a seccomp profile can have been removed since.
     arguments.push_back(keeper_protocol::kRefusal + ("=" + request.error().message));
   }
-  InitContainerizer::launch(std::move(launch), std::move(its), std::move(callbacks));
+  InitContainerizer::launch(std::move(launch), std::move(docker_plan), std::move(callbacks));
 }
 
 // A volume rescue needs a container that exists. If meseta-docker is still starting the container,
 // the rescue therefore begins only when the container has started.
 void DockerContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
-  if (InitFolder(folder.path()).runs()) {
+  if (InitFolder(folder.path()).has_program_started()) {
     rescues_.begin(folder);
   } else {
     callbacks.started = [this, folder, started = std::move(callbacks.started)] {
@@ -103,8 +103,9 @@ void DockerContainerizer::update(const std::string& id, const ContainerConfig& r
 
 void DockerContainerizer::destroy(const TaskFolder& folder, Callback<const ContainerSteps&> done) {
   ContainerSteps own;
-  own.read(read_file(folder.path() + init_protocol::kDockerFile + keeper_protocol::kDestroyFile)
-               .value_or(""));
+  own.parse_report(
+      read_file(folder.path() + init_protocol::kDockerFile + keeper_protocol::kDestroyFile)
+          .value_or(""));
   auto destroyed = [this, own, name = docker_name(folder.container()), socket = socket_of(folder),
                     done = std::move(done)](const ContainerSteps& steps) {
     worker_.remove(name, socket);
@@ -114,10 +115,11 @@ void DockerContainerizer::destroy(const TaskFolder& folder, Callback<const Conta
 }
 
 void DockerContainerizer::destroy_now(const TaskFolder& folder) const {
-  const InitFolder its(folder.path());
-  const ContainerPlan::Docker container = its.plan().docker;
+  const InitFolder init_folder(folder.path());
+  const ContainerPlan::Docker container = init_folder.plan().docker;
   rescues_.hold_now(folder);
-  if (!its.attended() && !its.status()) docker::kill_processes(its.path());
+  if (!init_folder.has_live_init() && !init_folder.status())
+    docker::kill_processes(init_folder.path());
   InitContainerizer::destroy_now(folder);
   if (!container.socket.empty()) worker_.remove(container.name, container.socket);
 }
@@ -129,7 +131,7 @@ std::string DockerContainerizer::socket_of(const TaskFolder& folder) const {
   return socket.empty() ? options_.socket : socket;
 }
 
-void DockerContainerizer::sweep(const std::string& work) const {
+void DockerContainerizer::remove_orphans(const std::string& work) const {
   worker_.limit_images(work);
   if (options_.kill_orphans) worker_.remove_orphans(agent_label(work));
 }

@@ -28,7 +28,7 @@ class DockerContainerizer final : public InitContainerizer {
   void update(const std::string& id, const ContainerConfig& resources) override;
   void destroy(const TaskFolder& folder, Callback<const ContainerSteps&> done) override;
   void destroy_now(const TaskFolder& folder) const override;
-  void sweep(const std::string& work) const override;
+  void remove_orphans(const std::string& work) const override;
 
  private:
   [[nodiscard]] std::string socket_of(const TaskFolder& folder) const;

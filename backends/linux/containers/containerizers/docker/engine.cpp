@@ -71,22 +71,23 @@ std::string DockerEngine::Answer::value(std::string_view path) const {
 }
 
 std::string DockerEngine::Answer::message() const {
-  const std::string said = value("message");
-  return said.empty() ? "the Docker engine responded with status " + std::to_string(status) : said;
+  const std::string text = value("message");
+  return text.empty() ? "the Docker engine responded with status " + std::to_string(status) : text;
 }
 
-Result<DockerEngine::Answer> DockerEngine::ask(const std::string& method, const std::string& target,
-                                               const std::string& body) {
+Result<DockerEngine::Answer> DockerEngine::request(const std::string& method,
+                                                   const std::string& target,
+                                                   const std::string& body) {
   auto call = begin(method, target, body);
   TRY(call);
   return finish(*call);
 }
 
 Result<DockerEngine::Answer> DockerEngine::remove(const std::string& container) {
-  return ask("DELETE", "/containers/" + container + "?force=1&v=1");
+  return request("DELETE", "/containers/" + container + "?force=1&v=1");
 }
 
-DockerEngine DockerEngine::with(WaitLimit wait_limit) const {
+DockerEngine DockerEngine::with_wait_limit(WaitLimit wait_limit) const {
   DockerEngine same = *this;
   same.wait_limit_ = wait_limit;
   return same;
@@ -95,7 +96,7 @@ DockerEngine DockerEngine::with(WaitLimit wait_limit) const {
 Result<void> DockerEngine::advance(HttpCall& call) const {
   auto went = wait_limit_.await(call.descriptor(), call.events());
   if (went) went = call.send_and_receive();
-  if (!went) return about(went.error());
+  if (!went) return with_socket_prefix(went.error());
   return {};
 }
 
@@ -106,7 +107,7 @@ Result<DockerEngine::Answer> DockerEngine::finish(HttpCall& call) const {
   return Answer{call.status(), call.take()};
 }
 
-tl::unexpected<Refusal> DockerEngine::about(const Refusal& error) const {
+tl::unexpected<Refusal> DockerEngine::with_socket_prefix(const Refusal& error) const {
   return refuse("the Docker engine at " + socket_ + ": " + error.message);
 }
 
@@ -115,7 +116,7 @@ Result<HttpCall> DockerEngine::begin(const std::string& method, const std::strin
   TRY(negotiate());
   auto call =
       HttpCall::begin(socket_, method, "/v1." + std::to_string(version_) + target, body, headers);
-  if (!call) return about(call.error());
+  if (!call) return with_socket_prefix(call.error());
   return call;
 }
 
@@ -124,7 +125,7 @@ Result<HttpCall> DockerEngine::upload(const std::string& target, Descriptor arch
   TRY(negotiate());
   auto call = HttpCall::upload(socket_, "/v1." + std::to_string(version_) + target,
                                std::move(archive), bytes);
-  if (!call) return about(call.error());
+  if (!call) return with_socket_prefix(call.error());
   return call;
 }
 
@@ -133,18 +134,18 @@ Result<HttpCall> DockerEngine::upload(const std::string& target, Descriptor arch
 Result<void> DockerEngine::negotiate() {
   if (version_ != 0) return {};
   auto call = HttpCall::begin(socket_, "GET", "/version");
-  if (!call) return about(call.error());
+  if (!call) return with_socket_prefix(call.error());
   const auto answer = finish(*call);
   TRY(answer);
   const int newest = minor_of(answer->value("ApiVersion"));
-  if (newest == 0) return about({answer->message()});
+  if (newest == 0) return with_socket_prefix({answer->message()});
   const int oldest = std::min(minor_of(answer->value("MinAPIVersion")), newest);
   version_ = std::clamp(kMinorVersion, oldest, newest);
   newest_ = newest;
   return {};
 }
 
-Result<void> DockerEngine::need_version(int minor) {
+Result<void> DockerEngine::require_version(int minor) {
   TRY(negotiate());
   if (newest_ < minor) {
     return refuse("needs version 1." + std::to_string(minor) +

@@ -35,7 +35,7 @@ class DockerEngine {
   [[nodiscard]] WaitLimit wait_limit() const { return wait_limit_; }
   // Returns a copy of this client that uses `wait_limit`. The copy keeps the negotiated API
   // version.
-  [[nodiscard]] DockerEngine with(WaitLimit wait_limit) const;
+  [[nodiscard]] DockerEngine with_wait_limit(WaitLimit wait_limit) const;
 
   struct Answer {
     unsigned status = 0;
@@ -50,8 +50,8 @@ class DockerEngine {
 
   // Sends a request and blocks until the answer is complete. Returns an error if the engine cannot
   // be reached or does not answer in time.
-  [[nodiscard]] Result<Answer> ask(const std::string& method, const std::string& target,
-                                   const std::string& body = "");
+  [[nodiscard]] Result<Answer> request(const std::string& method, const std::string& target,
+                                       const std::string& body = "");
   // Asks the engine to remove a container and its anonymous volumes, even if the container is
   // running.
   [[nodiscard]] Result<Answer> remove(const std::string& container);
@@ -70,13 +70,13 @@ class DockerEngine {
   [[nodiscard]] Result<Answer> finish(HttpCall& call) const;
   // Makes later requests use at least version 1.`minor` of the API. Returns an error if the engine
   // is older.
-  [[nodiscard]] Result<void> need_version(int minor);
+  [[nodiscard]] Result<void> require_version(int minor);
 
  private:
   [[nodiscard]] Result<void> negotiate();
 
   // Returns `error` with a prefix that names the engine's socket.
-  [[nodiscard]] tl::unexpected<Refusal> about(const Refusal& error) const;
+  [[nodiscard]] tl::unexpected<Refusal> with_socket_prefix(const Refusal& error) const;
 
   std::string socket_;
   WaitLimit wait_limit_;

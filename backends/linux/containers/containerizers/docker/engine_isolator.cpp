@@ -39,22 +39,22 @@ Result<void> EngineIsolator::prepare(const ContainerConfig& container, Container
   if (options_.gpus) TRY(docker::plan_gpus(*options_.gpus, container, plan));
   plan.docker = {.socket = options_.socket,
                  .name = docker_name(container.id),
-                 .image = container.wants.image,
+                 .image = container.spec.image,
                  .request = {},  // The request is built at the launch, when the command is known.
                  .config = options_.config,
-                 .force_pull = container.wants.docker.force_pull};
+                 .force_pull = container.spec.docker.force_pull};
   for (const char* const name : {"PATH", "HOME"}) {  // Credential helpers need these variables.
     const char* const value = std::getenv(name);
     if (value != nullptr) plan.pull_variables.push_back(std::string(name) + "=" + value);
   }
   plan.folder = options_.sandbox_folder;
-  if (!container.wants.private_address.empty()) {
+  if (!container.spec.private_address.empty()) {
     if (!options_.private_network) return refuse("this agent has no private network");
     TRY(plan_private_network(container, plan));
   }
   if (!options_.volume_quota) return {};
   return options_.volume_quota->prepare(
-      {.places = container.places, .is_executor = container.is_executor}, plan);
+      {.volume_mounts = container.volume_mounts, .is_executor = container.is_executor}, plan);
 }
 
 Result<void> EngineIsolator::connect(const ContainerPlan& plan) const {
@@ -64,7 +64,7 @@ Result<void> EngineIsolator::connect(const ContainerPlan& plan) const {
 Result<void> EngineIsolator::reconnect(const ContainerPlan& plan) const {
   const NetworkFolder folder(plan.network.folder);
   const NetworkMembers alone(folder.path());
-  const auto member = private_network::Membership::in(folder.path());
+  const auto member = private_network::Membership::read(folder.path());
   const std::string process = process_of(plan.docker);
   if (!member || process == "0") return {};
   const auto is_usable = [](const NetworkNamespace& one) {
@@ -106,20 +106,22 @@ void EngineIsolator::measure(const ContainerPlan& plan, ContainerUsage& usage) c
   const std::string process = process_of(plan.docker);
   const Cgroups cgroups(read_file("/proc/self/mountinfo").value_or(""), "");
   const std::string memberships = read_file("/proc/" + process + "/cgroup").value_or("");
-  const auto place = [&](const char* controller, ContainerPlan& its) {
+  const auto place = [&](const char* controller, ContainerPlan& target) {
     auto found = cgroups.find(controller, memberships);
     if (found)
-      its.cgroups.push_back({.folder = found->folder, .settings = {}, .device_filter = {}});
+      target.cgroups.push_back({.folder = found->folder, .settings = {}, .device_filter = {}});
     return found ? std::optional(found->controller) : std::nullopt;
   };
-  ContainerPlan its;
-  const auto cpu = place("cpu", its);
-  const auto accounts = cpu && cpu->version == 1 ? place("cpuacct", its) : cpu;
-  if (cpu && accounts) CpuCgroup(*cpu, *accounts, options_.cfs_quota).measure(its, usage);
-  if (const auto memory = place("memory", its)) MemoryCgroup(*memory, false).measure(its, usage);
-  if (const auto pids = place("pids", its)) PidsCgroup(*pids, 0).measure(its, usage);
-  if (const auto blkio = place(cpu && cpu->version == 1 ? "blkio" : "io", its)) {
-    BlkioCgroup(*blkio).measure(its, usage);
+  ContainerPlan cgroup_plan;
+  const auto cpu = place("cpu", cgroup_plan);
+  const auto accounts = cpu && cpu->version == 1 ? place("cpuacct", cgroup_plan) : cpu;
+  if (cpu && accounts) CpuCgroup(*cpu, *accounts, options_.cfs_quota).measure(cgroup_plan, usage);
+  if (const auto memory = place("memory", cgroup_plan))
+    MemoryCgroup(*memory, false).measure(cgroup_plan, usage);
+  if (const auto pids = place("pids", cgroup_plan))
+    PidsCgroup(*pids, 0).measure(cgroup_plan, usage);
+  if (const auto blkio = place(cpu && cpu->version == 1 ? "blkio" : "io", cgroup_plan)) {
+    BlkioCgroup(*blkio).measure(cgroup_plan, usage);
   }
 }
 

@@ -22,7 +22,7 @@ constexpr int kEngineRetryMs = 1'000;
 constexpr int kImageRemovalMs = 60'000;
 // The timeout for the last attempt at each removal. It is short because the agent's process is
 // exiting.
-constexpr Duration kLastRemoval = seconds(2);
+constexpr Duration kLastRemovalTimeout = seconds(2);
 // After the engine has refused a removal this often, the container is left for the next sweep.
 constexpr int kRefusalsMax = 60;
 // The maximum number of pending removals. Further containers are dropped from the list, and are
@@ -33,7 +33,7 @@ constexpr std::size_t kRemovalsMax = 10'000;
 // container's kFolderLabel, which has the form `ID FOLDER`.
 bool has_folder(const std::string& label) {
   const std::size_t space = std::min(label.find(' '), label.size() - 1);
-  return TaskFolder::records(label.substr(space + 1), label.substr(0, space));
+  return TaskFolder::belongs_to(label.substr(space + 1), label.substr(0, space));
 }
 
 // A filter for the Docker API, as pairs of a field name and one value.
@@ -53,11 +53,11 @@ std::string agents_filter(DockerFilter more) {
 
 EngineWorker::EngineWorker(DockerOptions options)
     : options_(std::move(options)),
-      woken_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)),
-      stopped_(eventfd(0, EFD_CLOEXEC)) {}
+      wake_event_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)),
+      stop_event_(eventfd(0, EFD_CLOEXEC)) {}
 
 EngineWorker::~EngineWorker() {
-  eventfd_write(stopped_.get(), 1);
+  eventfd_write(stop_event_.get(), 1);
   if (thread_.joinable()) thread_.join();
 }
 
@@ -82,17 +82,17 @@ void EngineWorker::remove_orphans(const std::string& label) {
 
 void EngineWorker::limit_images(const std::string& work) {
   const std::lock_guard lock(mutex_);
-  incoming_.works.insert(work);
+  incoming_.work_folders.insert(work);
   wake();
 }
 
 void EngineWorker::wake() {
-  eventfd_write(woken_.get(), 1);
+  eventfd_write(wake_event_.get(), 1);
   if (!thread_.joinable()) thread_ = std::thread([this] { run(); });
 }
 
 void EngineWorker::run() {
-  const WaitLimit wait_limit{.timeout = options_.timeout, .cancel = stopped_.get()};
+  const WaitLimit wait_limit{.timeout = options_.timeout, .cancel = stop_event_.get()};
   while (await_work()) {
     take_jobs();
     // Use a new client in each round, because a restarted engine can have another API version.
@@ -104,11 +104,12 @@ void EngineWorker::run() {
     remove_images(engine);
   }
   take_jobs();
-  send_removals({.timeout = kLastRemoval});
+  send_removals({.timeout = kLastRemovalTimeout});
 }
 
 bool EngineWorker::await_work() {
-  std::array<pollfd, 3> all{{{stopped_.get(), POLLIN, 0}, {woken_.get(), POLLIN, 0}, {-1, 0, 0}}};
+  std::array<pollfd, 3> all{
+      {{stop_event_.get(), POLLIN, 0}, {wake_event_.get(), POLLIN, 0}, {-1, 0, 0}}};
   if (events_) all[2] = {events_->descriptor(), events_->events(), 0};
   const bool done = jobs_.updates.empty() && jobs_.removals.empty() && !jobs_.sweep &&
                     (events_ || jobs_.labels.empty());
@@ -118,7 +119,7 @@ bool EngineWorker::await_work() {
 
 void EngineWorker::take_jobs() {
   eventfd_t count = 0;
-  eventfd_read(woken_.get(), &count);
+  eventfd_read(wake_event_.get(), &count);
   const std::lock_guard lock(mutex_);
   for (auto& [name, resources] : incoming_.updates) jobs_.updates[name] = std::move(resources);
   for (const auto& [name, socket] : incoming_.removals) {
@@ -126,7 +127,7 @@ void EngineWorker::take_jobs() {
     if (jobs_.removals.size() < kRemovalsMax) jobs_.removals[name] = socket;
   }
   jobs_.labels.merge(incoming_.labels);
-  jobs_.works.merge(incoming_.works);
+  jobs_.work_folders.merge(incoming_.work_folders);
   jobs_.sweep = jobs_.sweep || incoming_.sweep;
   incoming_ = {};
 }
@@ -158,7 +159,7 @@ void EngineWorker::follow_events(DockerEngine& engine) {
 void EngineWorker::note_created(DockerEngine& engine, const std::string& id,
                                 const JsonValue* labels) {
   if (labels != nullptr && labels->find(kAgentLabel) != nullptr) return note_if_orphan(id, labels);
-  const auto answer = engine.ask("GET", "/containers/" + percent_encoded(id) + "/json");
+  const auto answer = engine.request("GET", "/containers/" + percent_encoded(id) + "/json");
   jobs_.sweep = jobs_.sweep || !answer;
   const auto container = parse_json(answer ? answer->body : "").value_or(JsonValue());
   if (const JsonValue* const config = container.find("Config"))
@@ -171,7 +172,7 @@ void EngineWorker::sweep(DockerEngine& engine) {
   constexpr std::size_t kPage = 50;
   const std::string list = "/containers/json?all=1&limit=" + std::to_string(kPage) + "&";
   for (DockerFilter older;;) {
-    const auto answer = engine.ask("GET", list + agents_filter(older));
+    const auto answer = engine.request("GET", list + agents_filter(older));
     if (!answer || !answer->good()) return;
     const auto page = parse_json(answer->body).value_or(JsonValue());
     for (const JsonValue& each : page.items)
@@ -193,7 +194,7 @@ void EngineWorker::remove_images(DockerEngine& engine) {
   const auto now = std::chrono::steady_clock::now();
   if (now < next_image_removal_) return;
   next_image_removal_ = now + std::chrono::milliseconds(kImageRemovalMs);
-  for (const std::string& work : jobs_.works)
+  for (const std::string& work : jobs_.work_folders)
     docker::PulledImages(work, engine).make_room(options_.free_milli);
 }
 
@@ -201,12 +202,12 @@ void EngineWorker::send_updates(DockerEngine& engine) {
   for (auto next = jobs_.updates.begin(); next != jobs_.updates.end();) {
     const auto update = next++;
     const std::string path = "/containers/" + update->first;
-    const auto state = engine.ask("GET", path + "/json");
+    const auto state = engine.request("GET", path + "/json");
     if (!state) return;
     // The container does not exist yet, because its image is still being pulled.
     if (!state->good()) continue;
     const std::int64_t limit = std::atoll(state->value("HostConfig.Memory").c_str());
-    if (!engine.ask("POST", path + "/update", docker_update(update->second, limit, options_)))
+    if (!engine.request("POST", path + "/update", docker_update(update->second, limit, options_)))
       return;
     jobs_.updates.erase(update);
   }

@@ -48,7 +48,7 @@ class EngineWorker {
     // The containers to remove. Each name maps to the socket of the container's engine.
     std::map<std::string, std::string> removals;
     std::set<std::string> labels;
-    std::set<std::string> works;
+    std::set<std::string> work_folders;
     bool sweep = false;  // True if all containers must be checked for orphans.
   };
 
@@ -67,8 +67,8 @@ class EngineWorker {
   void send_removals(WaitLimit wait_limit);
 
   DockerOptions options_;
-  Descriptor woken_;    // An eventfd that signals new jobs.
-  Descriptor stopped_;  // An eventfd that tells the thread to stop.
+  Descriptor wake_event_;  // An eventfd that signals new jobs.
+  Descriptor stop_event_;  // An eventfd that tells the thread to stop.
   std::mutex mutex_;
   Jobs incoming_;  // The jobs that the thread has not taken yet, guarded by `mutex_`.
   // The worker's thread, which the first job starts. Only this thread uses the members below.

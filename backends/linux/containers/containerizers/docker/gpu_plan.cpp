@@ -80,13 +80,13 @@ Result<void> plan_gpus(const Gpus& gpus, const ContainerConfig& container, Conta
   TRY(devices);
   std::set<DeviceNumber> foreign(devices->rules.guarded.begin(), devices->rules.guarded.end());
   for (const DeviceNode& node : devices->edits.nodes) foreign.erase(node.number);
-  bool privileged = container.wants.docker.privileged;
-  for (const Pair& parameter : container.wants.docker.parameters) {
+  bool privileged = container.spec.docker.privileged;
+  for (const Pair& parameter : container.spec.docker.parameters) {
     const auto& [name, value] = parameter;
-    if (name == "privileged") privileged = read_switch(value).value_or(false);
+    if (name == "privileged") privileged = read_bool(value).value_or(false);
     if (name == "gpus")
-      TRY(of_parameter(name, check_gpus_parameter(value, container.cards.size())));
-    if (parameter_reaches(parameter, gpus, foreign)) return of_parameter(name, refuse(kOtherCards));
+      TRY(prefix_error(name, check_gpus_parameter(value, container.cards.size())));
+    if (parameter_reaches(parameter, gpus, foreign)) return prefix_error(name, refuse(kOtherCards));
   }
   if (privileged && !foreign.empty()) return refuse(std::string("privileged: ") + kOtherCards);
   plan.devices = to_text(*std::move(devices));

@@ -62,13 +62,13 @@ inline constexpr const char* kSecretCommandVariable = "MESETA_SECRET_COMMAND";
 inline constexpr const char* kAwaitsNetwork = "awaits-network";
 // This order gives the container path of a mount whose files must outlive the container. See
 // keeper/image_volumes.hpp.
-inline constexpr const char* kLastingMount = "lasting-mount";
+inline constexpr const char* kPersistentMount = "lasting-mount";
 // This order names the folder that is searched for an archive of a missing image before the image
 // is pulled.
 inline constexpr const char* kImages = "images";
 // With this order, an exit with code 0 counts as a kill if the Docker engine may have stopped the
 // container.
-inline constexpr const char* kTellsStops = "tells-stops";
+inline constexpr const char* kDetectsStops = "tells-stops";
 // This order holds the agent's --docker-registry. The Docker engine does not use that registry, and
 // the error message of a failed pull points this out.
 inline constexpr const char* kRegistry = "registry";

@@ -8,13 +8,13 @@ namespace meseta::docker {
 Result<void> set_namespaces(const ContainerConfig& container, DockerBody& body) {
   // A task of a task group asks to share its executor's PID namespace. Docker can only offer the
   // host's namespace, which would show the task more processes than it has asked for.
-  if (container.wants.share_pid_namespace && !container.parent.empty()) {
+  if (container.spec.share_pid_namespace && !container.parent.empty()) {
     return refuse(
         "container.linux_info.share_pid_namespace: Docker containers in a task group cannot share "
         "a PID namespace");
   }
   TRY(IpcNamespace::check(container));
-  const api::Container& wants = container.wants;
+  const api::Container& wants = container.spec;
   if (wants.share_pid_namespace) body.host.set_text("PidMode", "host");
   if (wants.share_ipc_namespace) body.host.set_text("IpcMode", "host");
   if (wants.own_ipc_namespace) body.host.set_text("IpcMode", "private");

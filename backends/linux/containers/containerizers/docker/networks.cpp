@@ -27,7 +27,7 @@ bool names_network(const std::string& parameter) {
   return parameter == "net" || parameter == "network";
 }
 
-bool is_about_endpoint(const std::string& parameter) {
+bool is_endpoint_parameter(const std::string& parameter) {
   return parameter == "net-alias" || parameter == "network-alias" || parameter == "ip" ||
          parameter == "ip6" || parameter == "link-local-ip";
 }
@@ -44,11 +44,11 @@ struct NetworkEndpoint {
   JsonObject settings;
   JsonObject addresses;
 
-  [[nodiscard]] bool is_own() const {
+  [[nodiscard]] bool has_own_network() const {
     return network != "host" && network != "none" && !network.starts_with("container:");
   }
-  [[nodiscard]] bool is_of_user() const {
-    return is_own() && network != "bridge" && network != "default";
+  [[nodiscard]] bool is_user_defined() const {
+    return has_own_network() && network != "bridge" && network != "default";
   }
   [[nodiscard]] std::string text() const {
     JsonObject all = settings;
@@ -58,7 +58,7 @@ struct NetworkEndpoint {
 
   Result<void> set(const std::string& key, const std::string& value, DockerBody& body) {
     const bool alias = key == "alias" || key == "net-alias" || key == "network-alias";
-    if (!is_own() || (!is_of_user() && (alias || key == "ip" || key == "ip6"))) {
+    if (!has_own_network() || (!is_user_defined() && (alias || key == "ip" || key == "ip6"))) {
       return refuse("expected a network of type USER, not " + network);
     }
     if (alias) {
@@ -73,12 +73,12 @@ struct NetworkEndpoint {
       settings.put("DriverOpts", option, json_quoted(text));
     } else if (key == "mac-address") {
       settings.set_text("MacAddress", value);
-      body.need_version(44, "network");
+      body.require_version(44, "network");
     } else if (key == "gw-priority") {
       const auto priority = read_number(value);
       TRY(priority);
       settings.set_number("GwPriority", *priority);
-      body.need_version(48, "network");
+      body.require_version(48, "network");
     } else {
       return refuse("unknown option '" + key + "'");
     }
@@ -101,7 +101,8 @@ Result<void> add_endpoint(const std::string& value, std::vector<NetworkEndpoint>
     if (key != "name") TRY(endpoint.set(key, text, body));
   }
   const bool fits = std::all_of(all.begin(), all.end(), [&](const NetworkEndpoint& other) {
-    return other.is_own() && endpoint.is_own() && other.network != endpoint.network;
+    return other.has_own_network() && endpoint.has_own_network() &&
+           other.network != endpoint.network;
   });
   if (fits) all.push_back(std::move(endpoint));
   return {};
@@ -132,7 +133,7 @@ class ContainerPorts {
   // Docker engine chooses a port.
   Result<void> bind(const std::string& inside, std::optional<PortSpan> host,
                     const std::string& address = "") {
-    if (!endpoint_.is_own()) {
+    if (!endpoint_.has_own_network()) {
       return refuse(
           "expected a network in which the container has its own address, such as BRIDGE, not " +
           endpoint_.network);
@@ -177,7 +178,7 @@ class ContainerPorts {
   // Applies a `publish` parameter, which has the form `[[ADDRESS:]HOST:]INSIDE` or
   // `published=HOST,target=PORT,protocol=udp`.
   Result<void> publish(std::string text) {
-    if (text.find('=') != std::string::npos) TRY(shorten(text));
+    if (text.find('=') != std::string::npos) TRY(to_short_syntax(text));
     const auto inside = expose(take_last(text));
     TRY(inside);
     const std::string outside = take_last(text);
@@ -217,7 +218,7 @@ class ContainerPorts {
     return last;
   }
 
-  static Result<void> shorten(std::string& text) {
+  static Result<void> to_short_syntax(std::string& text) {
     const auto fields = read_fields(text);
     TRY(fields);
     std::map<std::string, std::string> named(fields->begin(), fields->end());
@@ -238,16 +239,16 @@ class ContainerPorts {
 Result<void> set_ports(const ContainerConfig& container, const NetworkEndpoint& endpoint,
                        DockerBody& body) {
   ContainerPorts ports(container, endpoint);
-  for (const api::Container::Docker::Port& port : container.wants.docker.ports) {
+  for (const api::Container::Docker::Port& port : container.spec.docker.ports) {
     const auto bound = ports.bind(std::to_string(port.container) + "/" + port.protocol,
                                   PortSpan{port.host, port.host});
     if (!bound) return refuse("port_mappings: " + bound.error().message);
   }
-  for (const auto& [name, value] : container.wants.docker.parameters) {
-    if (name == "publish") TRY(of_parameter(name, ports.publish(value)));
+  for (const auto& [name, value] : container.spec.docker.parameters) {
+    if (name == "publish") TRY(prefix_error(name, ports.publish(value)));
     if (name != "expose") continue;
     const auto exposed = ports.expose(value);
-    if (!exposed) return of_parameter(name, refuse(exposed.error().message));
+    if (!exposed) return prefix_error(name, refuse(exposed.error().message));
   }
   ports.write(body);
   return {};
@@ -257,16 +258,16 @@ Result<void> set_ports(const ContainerConfig& container, const NetworkEndpoint& 
 // The agent's `hosts` and `resolv.conf` are mounted, unless the task has its own volume at that
 // path.
 Result<void> set_private_network(const ContainerConfig& container, DockerBody& body) {
-  if (container.wants.docker.network != "none" ||
-      std::ranges::any_of(container.wants.docker.parameters,
+  if (container.spec.docker.network != "none" ||
+      std::ranges::any_of(container.spec.docker.parameters,
                           [](const auto& one) { return names_network(one.first); })) {
     return refuse("network: expected NONE for a container in the private network");
   }
   const bool is_read_only = std::ranges::any_of(
-      container.wants.docker.parameters, [](const auto& one) { return one.first == "read-only"; });
+      container.spec.docker.parameters, [](const auto& one) { return one.first == "read-only"; });
   for (const std::string name : {"hosts", "resolv.conf"}) {
     const auto covers = [&](const auto& volume) { return volume.target == "/etc/" + name; };
-    if (std::ranges::any_of(container.wants.volumes, covers)) continue;
+    if (std::ranges::any_of(container.spec.volumes, covers)) continue;
     body.host.add_text("Binds", NetworkFolder::of(container.id).path() + "/" + name + ":/etc/" +
                                     name + (name == "hosts" && !is_read_only ? ":rw" : ":ro"));
   }
@@ -275,7 +276,7 @@ Result<void> set_private_network(const ContainerConfig& container, DockerBody& b
     std::ranges::replace(name, '/', '.');
     body.host.put("Sysctls", name, json_quoted(value));
   }
-  body.order(keeper_protocol::kAwaitsNetwork, "true");
+  body.add_order(keeper_protocol::kAwaitsNetwork, "true");
   return {};
 }
 
@@ -286,10 +287,11 @@ void set_default_dns(const ContainerConfig& container, const NetworkEndpoint& en
   const auto is_about_dns = [](const auto& parameter) {
     return parameter.first.starts_with("dns");
   };
-  if (std::ranges::any_of(container.wants.docker.parameters, is_about_dns)) return;
+  if (std::ranges::any_of(container.spec.docker.parameters, is_about_dns)) return;
   const DefaultDns::Settings* settings = nullptr;
   if (endpoint.network == "bridge") settings = dns.find(DefaultDns::Mode::DockerBridge, "");
-  if (endpoint.is_of_user()) settings = dns.find(DefaultDns::Mode::DockerUser, endpoint.network);
+  if (endpoint.is_user_defined())
+    settings = dns.find(DefaultDns::Mode::DockerUser, endpoint.network);
   if (settings == nullptr) return;
   for (const std::string& server : settings->nameservers) body.host.add_text("Dns", server);
   for (const std::string& domain : settings->search) body.host.add_text("DnsSearch", domain);
@@ -298,18 +300,18 @@ void set_default_dns(const ContainerConfig& container, const NetworkEndpoint& en
 
 }  // namespace
 
-bool is_about_networks(const std::string& parameter) {
-  return names_network(parameter) || is_about_endpoint(parameter) || parameter == "publish" ||
+bool is_network_parameter(const std::string& parameter) {
+  return names_network(parameter) || is_endpoint_parameter(parameter) || parameter == "publish" ||
          parameter == "expose";
 }
 
 Result<void> set_networks(const ContainerConfig& container, const DefaultDns& dns,
                           DockerBody& body) {
-  const api::Container& wants = container.wants;
+  const api::Container& wants = container.spec;
   if (!wants.private_address.empty()) TRY(set_private_network(container, body));
   std::vector<NetworkEndpoint> all;
   for (const auto& [name, value] : wants.docker.parameters) {
-    if (names_network(name)) TRY(of_parameter(name, add_endpoint(value, all, body)));
+    if (names_network(name)) TRY(prefix_error(name, add_endpoint(value, all, body)));
   }
   if (all.empty()) all.push_back({.network = wants.docker.network});
   NetworkEndpoint& first = all.front();
@@ -321,14 +323,15 @@ Result<void> set_networks(const ContainerConfig& container, const DefaultDns& dn
   set_default_dns(container, first, dns, body);
   if (!wants.hostname.empty()) body.top.set_text("Hostname", wants.hostname);
   for (const auto& [name, value] : wants.docker.parameters) {
-    if (is_about_endpoint(name)) TRY(of_parameter(name, first.set(name, value, body)));
-    if (name == "link" && first.is_of_user()) first.settings.add_text("Links", value);
+    if (is_endpoint_parameter(name)) TRY(prefix_error(name, first.set(name, value, body)));
+    if (name == "link" && first.is_user_defined()) first.settings.add_text("Links", value);
   }
   if (const std::string text = first.text(); text != "{}") {
     body.top.put("NetworkingConfig", "EndpointsConfig", json_object({{first.network, text}}));
   }
   for (std::size_t i = 1; i < all.size(); ++i) {
-    body.order(keeper_protocol::kNetwork, percent_encoded(all[i].network) + " " + all[i].text());
+    body.add_order(keeper_protocol::kNetwork,
+                   percent_encoded(all[i].network) + " " + all[i].text());
   }
   return set_ports(container, first, body);
 }

@@ -11,7 +11,7 @@
 namespace meseta::docker {
 
 // Returns true if set_networks() handles the Docker parameter with this name.
-[[nodiscard]] bool is_about_networks(const std::string& parameter);
+[[nodiscard]] bool is_network_parameter(const std::string& parameter);
 
 // Adds the container's networks, ports and DNS settings to `body`. Returns an error if a setting is
 // invalid, for example if the task publishes a host port that it does not own.

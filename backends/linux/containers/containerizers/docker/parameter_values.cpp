@@ -54,22 +54,22 @@ Result<std::int64_t> read_bytes(std::string_view text) {
   return (amount->milli << (10U * unit)) / 1'000;
 }
 
-Result<std::int64_t> read_span(std::string_view text) {
+Result<std::int64_t> read_duration(std::string_view text) {
   if (text == "0") return 0;
   const auto span = parse_duration(text);
   if (!span) return refuse("expected a duration such as 1m30s");
   return *span;
 }
 
-Result<bool> read_switch(std::string_view text) {
+Result<bool> read_bool(std::string_view text) {
   const std::string word = in_lower_case(std::string(text));
   if (word.empty() || word == "true" || word == "t" || word == "1") return true;
   if (word == "false" || word == "f" || word == "0") return false;
   return refuse("expected true or false");
 }
 
-Result<void> set_switch(const std::string& field, const std::string& value, JsonObject& to) {
-  const auto on = read_switch(value);
+Result<void> set_bool(const std::string& field, const std::string& value, JsonObject& to) {
+  const auto on = read_bool(value);
   TRY(on);
   to.set(field, *on ? "true" : "false");
   return {};
@@ -98,7 +98,7 @@ Result<std::vector<Pair>> read_fields(std::string_view text) {
   return fields;
 }
 
-Result<void> of_parameter(const std::string& name, Result<void> applied) {
+Result<void> prefix_error(const std::string& name, Result<void> applied) {
   if (applied) return applied;
   return refuse("parameter '" + name + "': " + applied.error().message);
 }

@@ -24,16 +24,16 @@ using Pair = std::pair<std::string, std::string>;
 // Parses a size such as `64m` or `1.5GiB` and returns it in bytes. The text `-1` is returned as -1.
 [[nodiscard]] Result<std::int64_t> read_bytes(std::string_view text);
 // Parses a duration such as `1m30s` and returns it in nanoseconds.
-[[nodiscard]] Result<std::int64_t> read_span(std::string_view text);
+[[nodiscard]] Result<std::int64_t> read_duration(std::string_view text);
 // Parses a boolean. An empty text means true, like a flag without a value.
-[[nodiscard]] Result<bool> read_switch(std::string_view text);
-[[nodiscard]] Result<void> set_switch(const std::string& field, const std::string& value,
-                                      JsonObject& to);
+[[nodiscard]] Result<bool> read_bool(std::string_view text);
+[[nodiscard]] Result<void> set_bool(const std::string& field, const std::string& value,
+                                    JsonObject& to);
 // Parses comma-separated fields such as `a=1,b,"c=2,3"` into pairs of key and value. The keys are
 // returned in lower case.
 [[nodiscard]] Result<std::vector<Pair>> read_fields(std::string_view text);
 
 // Returns `applied`. If it is an error, its message is prefixed with the parameter's `name`.
-[[nodiscard]] Result<void> of_parameter(const std::string& name, Result<void> applied);
+[[nodiscard]] Result<void> prefix_error(const std::string& name, Result<void> applied);
 
 }  // namespace meseta::docker

@@ -36,7 +36,7 @@ struct Parameter {
   Form form = Form::Text;
   JsonObject DockerBody::*part = &DockerBody::host;
   // The minor version of the Docker API that introduced the field, or 0 if every engine has it. See
-  // DockerBody::need_version().
+  // DockerBody::require_version().
   int version = 0;
 };
 
@@ -137,7 +137,7 @@ constexpr FixedParameter kFixedParameters[]{
 };
 
 Result<void> check_fixed(const FixedParameter& parameter, std::string value) {
-  if (const auto on = read_switch(value)) value = *on ? "true" : "false";
+  if (const auto on = read_bool(value)) value = *on ? "true" : "false";
   if (value == parameter.value) return {};
   return refuse("not supported: " + std::string(parameter.why));
 }
@@ -149,8 +149,8 @@ Result<void> add_pair(const std::string& field, const std::string& value, JsonOb
   return {};
 }
 
-Result<void> set_read(const std::string& field, const Result<std::int64_t>& number,
-                      JsonObject& to) {
+Result<void> set_parsed_number(const std::string& field, const Result<std::int64_t>& number,
+                               JsonObject& to) {
   TRY(number);
   to.set_number(field, *number);
   return {};
@@ -162,9 +162,9 @@ Result<void> add_throttle(const Parameter& parameter, const std::string& value, 
     return refuse("expected a device and a number, as in /dev/sda:100");
   JsonObject device;
   device.set_text("Path", path);
-  TRY(set_read(parameter.form == Form::DeviceWeight ? "Weight" : "Rate",
-               parameter.form == Form::DeviceBytes ? read_bytes(amount) : read_number(amount),
-               device));
+  TRY(set_parsed_number(
+      parameter.form == Form::DeviceWeight ? "Weight" : "Rate",
+      parameter.form == Form::DeviceBytes ? read_bytes(amount) : read_number(amount), device));
   to.add(std::string(parameter.field), device.text());
   return {};
 }
@@ -172,7 +172,7 @@ Result<void> add_throttle(const Parameter& parameter, const std::string& value, 
 Result<void> set_field(const Parameter& parameter, const std::string& value, DockerBody& body) {
   const std::string field(parameter.field);
   JsonObject& to = body.*parameter.part;
-  if (parameter.version > 0) body.need_version(parameter.version, std::string(parameter.name));
+  if (parameter.version > 0) body.require_version(parameter.version, std::string(parameter.name));
   switch (parameter.form) {
     case Form::Text:
       to.set_text(field, value);
@@ -183,13 +183,13 @@ Result<void> set_field(const Parameter& parameter, const std::string& value, Doc
     case Form::Pairs:
       return add_pair(field, value, to);
     case Form::Bool:
-      return set_switch(field, value, to);
+      return set_bool(field, value, to);
     case Form::Number:
-      return set_read(field, read_number(value), to);
+      return set_parsed_number(field, read_number(value), to);
     case Form::Bytes:
-      return set_read(field, read_bytes(value), to);
+      return set_parsed_number(field, read_bytes(value), to);
     case Form::Span:
-      return set_read(field, read_span(value), to);
+      return set_parsed_number(field, read_duration(value), to);
     case Form::DeviceWeight:
     case Form::DeviceRate:
     case Form::DeviceBytes:
@@ -245,7 +245,7 @@ Result<void> apply_gpus(const std::string& value, DockerBody& body) {
   for (const auto& [key, text] : *fields) {
     if (key == "count" || text.empty()) {
       const std::string& count = text.empty() ? key : text;
-      TRY(set_read("Count", read_number(count == "all" ? "-1" : count), request));
+      TRY(set_parsed_number("Count", read_number(count == "all" ? "-1" : count), request));
     } else if (key == "device") {
       request.set_texts("DeviceIDs", split_at(text, ','));
     } else if (key == "driver") {
@@ -272,7 +272,7 @@ Result<void> apply_security(const std::string& value, DockerBody& body) {
     for (const char* const paths : {"MaskedPaths", "ReadonlyPaths"}) body.host.set(paths, "[]");
   } else if (key == "seccomp" && text != "unconfined" && text != "builtin" &&
              !text.starts_with('{')) {
-    body.order(keeper_protocol::kSeccompFile, text);
+    body.add_order(keeper_protocol::kSeccompFile, text);
   } else {
     body.host.add_text("SecurityOpt", value);
   }
@@ -318,8 +318,8 @@ Result<void> apply_cpus(const std::string& value, DockerBody& body) {
 
 Result<void> apply_memory(const std::string& value, DockerBody& body) {
   body.host.erase("MemoryReservation");
-  TRY(set_read("Memory", read_bytes(value), body.host));
-  return set_read("MemorySwap", read_bytes(value), body.host);
+  TRY(set_parsed_number("Memory", read_bytes(value), body.host));
+  return set_parsed_number("MemorySwap", read_bytes(value), body.host);
 }
 
 Result<void> set_health_test(const std::vector<std::string>& test, DockerBody& body) {
@@ -333,7 +333,7 @@ Result<void> apply_health_command(const std::string& value, DockerBody& body) {
 }
 
 Result<void> apply_no_health_check(const std::string& value, DockerBody& body) {
-  const auto on = read_switch(value);
+  const auto on = read_bool(value);
   TRY(on);
   return *on ? set_health_test({"NONE"}, body) : Result<void>();
 }
@@ -342,13 +342,13 @@ Result<void> apply_pull(const std::string& value, DockerBody& body) {
   if (value != "always" && value != "missing" && value != "never") {
     return refuse("expected always, missing or never");
   }
-  body.order(keeper_protocol::kPull, value);
+  body.add_order(keeper_protocol::kPull, value);
   return {};
 }
 
 Result<void> apply_platform(const std::string& value, DockerBody& body) {
-  body.need_version(41, "platform");
-  body.order(keeper_protocol::kPlatform, value);
+  body.require_version(41, "platform");
+  body.add_order(keeper_protocol::kPlatform, value);
   return {};
 }
 
@@ -376,18 +376,18 @@ constexpr std::pair<std::string_view, ApplyParameter> kOtherParameters[]{
 
 Result<void> apply_parameter(const std::string& name, const std::string& value, DockerBody& body) {
   for (const Parameter& parameter : kParameters) {
-    if (parameter.name == name) return of_parameter(name, set_field(parameter, value, body));
+    if (parameter.name == name) return prefix_error(name, set_field(parameter, value, body));
   }
-  for (const auto& [its_name, apply] : kOtherParameters) {
-    if (its_name == name) return of_parameter(name, apply(value, body));
+  for (const auto& [given_name, apply] : kOtherParameters) {
+    if (given_name == name) return prefix_error(name, apply(value, body));
   }
   for (const FixedParameter& parameter : kFixedParameters) {
-    if (parameter.name == name) return of_parameter(name, check_fixed(parameter, value));
+    if (parameter.name == name) return prefix_error(name, check_fixed(parameter, value));
   }
   if (name != keeper_protocol::kEnvFile && name != keeper_protocol::kLabelFile) {
-    return of_parameter(name, refuse("unknown; expected the long name of a `docker run` flag"));
+    return prefix_error(name, refuse("unknown; expected the long name of a `docker run` flag"));
   }
-  body.order(name, value);
+  body.add_order(name, value);
   return {};
 }
 

@@ -37,13 +37,13 @@ std::string line_of_tag(const std::string& name) {
 }  // namespace
 
 std::optional<std::string> PulledImages::list() const {
-  auto answer = engine_.ask("GET", "/images/json");
+  auto answer = engine_.request("GET", "/images/json");
   return answer && answer->good() ? std::optional(std::move(answer->body)) : std::nullopt;
 }
 
 Descriptor PulledImages::note_pulled(const std::string& name,
                                      const std::optional<std::string>& before) const {
-  const auto answer = engine_.ask("GET", "/images/" + name + "/json");
+  const auto answer = engine_.request("GET", "/images/" + name + "/json");
   const std::string id = answer && answer->good() ? digits_of_image(answer->value("Id")) : "";
   if (id.empty() || !before) return Descriptor();
   if (before->find(id) != std::string::npos && access((folder_ + "/" + id).c_str(), F_OK) != 0)
@@ -65,7 +65,7 @@ bool PulledImages::remove(const std::string& id) const {
   const std::string path = folder_ + "/" + id;
   const Descriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (flock(file.get(), LOCK_EX | LOCK_NB) != 0) return false;
-  const auto answer = engine_.ask("GET", "/images/" + id + "/json");
+  const auto answer = engine_.request("GET", "/images/" + id + "/json");
   if (answer && answer->status == 404) ::unlink(path.c_str());
   if (!answer || !answer->good()) return false;
   const JsonValue image = parse_json(answer->body).value_or(JsonValue());
@@ -81,14 +81,15 @@ bool PulledImages::remove(const std::string& id) const {
   // must be removed first. The engine would remove those tags even from an image that is in use, so
   // check that no container uses the image.
   if (names.size() > 1) {
-    const auto users = engine_.ask("GET", "/containers/json?all=1&filters=" +
-                                              percent_encoded(R"({"ancestor":[")" + id + "\"]}"));
+    const auto users =
+        engine_.request("GET", "/containers/json?all=1&filters=" +
+                                   percent_encoded(R"({"ancestor":[")" + id + "\"]}"));
     if (!users || !users->good() || !users->body.starts_with("[]")) return false;
   }
   if (!names.empty()) names.pop_back();
   names.push_back(id);
   for (const std::string& name : names) {
-    const auto removed = engine_.ask("DELETE", "/images/" + name);
+    const auto removed = engine_.request("DELETE", "/images/" + name);
     if (!removed || !removed->good()) return false;
   }
   ::unlink(path.c_str());
@@ -105,7 +106,7 @@ bool PulledImages::make_room(std::int64_t free_milli) const {
   });
   if (by_use.empty()) return false;
   std::ranges::sort(by_use);
-  const auto info = engine_.ask("GET", "/info");
+  const auto info = engine_.request("GET", "/info");
   if (!info) return false;
   const std::string root = info->value("DockerRootDir");
   bool has_removed = false;

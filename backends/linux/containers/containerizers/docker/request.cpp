@@ -31,13 +31,13 @@ void set_resources(const ContainerConfig& container, const DockerOptions& option
   const std::int64_t cpus = container.cpus_milli;
   host.set_number("CpuShares", std::max(cpus * kSharesPerCpu / 1'000, kSharesMin));
   const std::int64_t cpus_max = cpus_limit_milli(container, options.cfs_quota);
-  if ((options.cfs_quota || container.wants.cpus_max) && cpus_max != kNoLimit) {
+  if ((options.cfs_quota || container.spec.cpus_max) && cpus_max != kNoLimit) {
     host.set_number("CpuPeriod", kPeriodMicros);
     host.set_number("CpuQuota", std::max(cpus_max * (kPeriodMicros / 1'000), kQuotaMin));
   }
   if (container.mem_bytes == 0) return;
   const std::int64_t least = std::max(container.mem_bytes, kMemoryMin);
-  const auto mem_max = container.wants.mem_max;  // This limit is in thousandths of a megabyte.
+  const auto mem_max = container.spec.mem_max;  // This limit is in thousandths of a megabyte.
   host.set_number("MemoryReservation", least);
   if (mem_max && *mem_max == kNoLimit) return;
   const std::int64_t most = mem_max ? std::max((*mem_max << 20U) / 1'000, least) : least;
@@ -58,7 +58,7 @@ std::string docker_name(const std::string& container) { return "mesos-" + contai
 
 Result<DockerRequest> docker_request(const ContainerConfig& container, const api::Command& command,
                                      const DockerFolders& folders, const DockerOptions& options) {
-  const api::Container& wants = container.wants;
+  const api::Container& wants = container.spec;
   if (wants.image.empty() || wants.image.find_first_not_of(kImageLetters) != std::string::npos) {
     return refuse("docker.image: '" + wants.image + "': expected a name such as debian:12");
   }
@@ -69,8 +69,8 @@ Result<DockerRequest> docker_request(const ContainerConfig& container, const api
   if (command.shell) body.top.set_texts("Entrypoint", {"/bin/sh", "-c"});
   if (!command.entrypoint_args.empty() && !command.is_secret)
     body.top.set_texts("Cmd", command.entrypoint_args);
-  if (!options.images.empty()) body.order(keeper_protocol::kImages, options.images);
-  if (!options.registry.empty()) body.order(keeper_protocol::kRegistry, options.registry);
+  if (!options.images.empty()) body.add_order(keeper_protocol::kImages, options.images);
+  if (!options.registry.empty()) body.add_order(keeper_protocol::kRegistry, options.registry);
   set_resources(container, options, body.host);
   TRY(docker::set_rights(container, options, body));
   TRY(docker::set_namespaces(container, body));
@@ -79,7 +79,7 @@ Result<DockerRequest> docker_request(const ContainerConfig& container, const api
   // Apply the parameter `memory` first, because `memory-swap` overrides a value that `memory` sets.
   for (const bool memory : {true, false}) {
     for (const auto& [name, value] : wants.docker.parameters) {
-      if ((name == "memory") != memory || docker::is_about_networks(name)) continue;
+      if ((name == "memory") != memory || docker::is_network_parameter(name)) continue;
       // If the agent isolates GPUs, plan_gpus() handles this parameter (gpu_plan.hpp).
       if (name == "gpus" && options.gpus) continue;
       TRY(docker::apply_parameter(name, value, body));

@@ -31,7 +31,7 @@ struct RescueProcess {
   Descriptor held;
 };
 
-std::string notes_of(const std::string& work) { return work + "/held-volumes"; }
+std::string held_volumes_folder(const std::string& work) { return work + "/held-volumes"; }
 
 // Returns true if the task's name looks like the name of a service instance, such as `web.17`.
 bool has_name_of_instance(const TaskFolder& folder) {
@@ -68,7 +68,8 @@ std::optional<RescueProcess> start_rescue(const std::string& keeper, const TaskF
     spawn.use_default_signals();
     posix_spawn_file_actions_adddup2(spawn.actions(), writer.get(), STDOUT_FILENO);
     posix_spawn_file_actions_addclosefrom_np(spawn.actions(), STDERR_FILENO + 1);
-    pid = spawn.run({keeper, keeper_protocol::kRescue, folder.path(), notes_of(folder.work())}, {});
+    pid = spawn.run(
+        {keeper, keeper_protocol::kRescue, folder.path(), held_volumes_folder(folder.work())}, {});
   }
   if (pid) return RescueProcess{*pid, std::move(reader)};
   std::fprintf(stderr, "meseta: cannot save the Docker volumes of container %s: %s\n",
@@ -78,8 +79,8 @@ std::optional<RescueProcess> start_rescue(const std::string& keeper, const TaskF
 
 template <class Waiting>
 void run_waiting(Waiting& all, const std::string& id) {
-  if (const auto its = all.extract(id)) {
-    for (const auto& work : its.mapped()) work();
+  if (const auto entry = all.extract(id)) {
+    for (const auto& work : entry.mapped()) work();
   }
 }
 
@@ -87,7 +88,7 @@ void run_waiting(Waiting& all, const std::string& id) {
 
 Result<void> check_has_all_files(const std::string& work, const std::string& folder) {
   std::error_code ignored;
-  for (const auto& note : std::filesystem::directory_iterator(notes_of(work), ignored)) {
+  for (const auto& note : std::filesystem::directory_iterator(held_volumes_folder(work), ignored)) {
     const std::string outer = docker::as_folder(std::filesystem::weakly_canonical(folder, ignored));
     if (!read_file(note.path()).value_or("").starts_with(outer)) continue;
     return refuse(

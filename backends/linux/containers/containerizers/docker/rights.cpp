@@ -45,7 +45,7 @@ struct RightsByParameters {
   explicit RightsByParameters(const api::Container::Docker& docker)
       : privileged(docker.privileged) {
     for (const auto& [name, value] : docker.parameters) {
-      if (name == "privileged") privileged = read_switch(value).value_or(false);
+      if (name == "privileged") privileged = read_bool(value).value_or(false);
       if (name == "cap-drop") dropped |= capabilities_named(value);
       if (name == "user") user = true;
       if (name != "security-opt") continue;
@@ -53,7 +53,7 @@ struct RightsByParameters {
       constexpr std::string_view kOption = "no-new-privileges";
       if (!value.starts_with(kOption)) continue;
       const std::string given = value.substr(std::min(kOption.size() + 1, value.size()));
-      new_privileges = !read_switch(given).value_or(false);
+      new_privileges = !read_bool(given).value_or(false);
     }
   }
 
@@ -70,7 +70,7 @@ Result<void> check_rights(const api::Container& wants, const RightsByParameters&
     return refuse("privileged: expected no capabilities and no seccomp profile in linux_info");
   }
   if (options.no_new_privileges && asked.new_privileges.value_or(false)) {
-    return of_parameter("security-opt",
+    return prefix_error("security-opt",
                         refuse("the agent does not allow new privileges (linux/nnp)"));
   }
   return {};
@@ -99,8 +99,8 @@ Result<void> set_capabilities(const ContainerConfig& container, const RightsByPa
   const std::uint64_t set = plan.capabilities.value_or(*plan.bounding);
   body.host.add_text("CapDrop", "ALL");
   list_capabilities("CapAdd", set & ~asked.dropped & grantable_capabilities(options), body.host);
-  if (container.wants.capabilities.value_or(0) != 0) {
-    body.order(keeper_protocol::kNeedsRoot, "effective_capabilities");
+  if (container.spec.capabilities.value_or(0) != 0) {
+    body.add_order(keeper_protocol::kNeedsRoot, "effective_capabilities");
   }
   return {};
 }
@@ -110,7 +110,7 @@ Result<void> set_seccomp(const ContainerConfig& container, const DockerOptions& 
   const auto profile =
       Seccomp(options.seccomp_folder, options.seccomp_profile).profile_of(container);
   if (!profile) return refuse("seccomp: " + profile.error().message);
-  if (container.wants.seccomp_unconfined) body.host.add_text("SecurityOpt", "seccomp=unconfined");
+  if (container.spec.seccomp_unconfined) body.host.add_text("SecurityOpt", "seccomp=unconfined");
   if (*profile) body.host.add_text("SecurityOpt", "seccomp=" + (*profile)->json);
   return {};
 }
@@ -122,7 +122,7 @@ Result<void> set_process_limits(const ContainerConfig& container, DockerBody& bo
     constexpr std::uint64_t kMost = std::numeric_limits<std::int64_t>::max();
     return limit && *limit <= kMost ? static_cast<std::int64_t>(*limit) : -1;
   };
-  for (const api::Container::Limit& limit : container.wants.limits) {
+  for (const api::Container::Limit& limit : container.spec.limits) {
     body.set_limit(in_lower_case(limit.name), number(limit.soft), number(limit.hard));
   }
   return {};
@@ -132,12 +132,12 @@ Result<void> set_process_limits(const ContainerConfig& container, DockerBody& bo
 
 Result<void> set_rights(const ContainerConfig& container, const DockerOptions& options,
                         DockerBody& body) {
-  const RightsByParameters asked(container.wants.docker);
-  TRY(check_rights(container.wants, asked, options));
+  const RightsByParameters asked(container.spec.docker);
+  TRY(check_rights(container.spec, asked, options));
   if (asked.privileged) body.host.set("Privileged", "true");
-  bool no_new_privileges = options.no_new_privileges || container.wants.confined;
+  bool no_new_privileges = options.no_new_privileges || container.spec.confined;
   // A confined task loses these two capabilities. See confinement.hpp.
-  if (container.wants.confined) {
+  if (container.spec.confined) {
     for (const char* const name : {"CAP_MKNOD", "CAP_NET_RAW"}) body.host.add_text("CapDrop", name);
   }
   if (const auto& owner = container.owner; owner && owner->uid != 0 && !asked.user) {
@@ -145,7 +145,7 @@ Result<void> set_rights(const ContainerConfig& container, const DockerOptions& o
     for (const unsigned group : owner->groups)
       body.host.add_text("GroupAdd", std::to_string(group));
     no_new_privileges = true;  // Otherwise a set-uid program in the image could make the task root.
-  } else if (container.wants.ignores_image_user) {
+  } else if (container.spec.ignores_image_user) {
     body.top.set_text("User", std::to_string(geteuid()) + ":" + std::to_string(getegid()));
   }
   if (no_new_privileges && !asked.new_privileges) {

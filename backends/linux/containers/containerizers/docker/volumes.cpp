@@ -19,7 +19,7 @@ using Volume = api::Container::Volume;
 // Returns the host path for `path` in the sandbox, and tells meseta-docker to create that folder.
 // If the Docker engine created a missing folder, it would belong to root.
 std::string in_sandbox(const std::string& path, DockerBody& body) {
-  body.order(keeper_protocol::kFolder, "./" + path);
+  body.add_order(keeper_protocol::kFolder, "./" + path);
   return body.sandbox + "/" + path;
 }
 
@@ -96,7 +96,7 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
     case Volume::From::Parent:
       source =
           container.parent.empty() ? in_sandbox(source, body) : container.parent + "/" + source;
-      if (!container.parent.empty()) body.order(keeper_protocol::kSharedFolder, volume.path);
+      if (!container.parent.empty()) body.add_order(keeper_protocol::kSharedFolder, volume.path);
       break;
     case Volume::From::Other:
     case Volume::From::Secret:
@@ -126,7 +126,7 @@ struct MountOptions {
       own.set("NonRecursive", "true");
     } else if (value == "writable" || value == "readonly") {
       own.set(value == "writable" ? "ReadOnlyNonRecursive" : "ReadOnlyForceRecursive", "true");
-      body.need_version(44, "mount");
+      body.require_version(44, "mount");
     } else if (value != "enabled") {
       return refuse("expected enabled, disabled, writable or readonly");
     }
@@ -134,9 +134,9 @@ struct MountOptions {
   }
 
   Result<void> set(const std::string& key, const std::string& value, DockerBody& body) {
-    if (key == "bind-nonrecursive") return set_switch("NonRecursive", value, own);
+    if (key == "bind-nonrecursive") return set_bool("NonRecursive", value, own);
     if (key == "bind-recursive") return set_recursion(value, body);
-    if (key == "volume-nocopy") return set_switch("NoCopy", value, own);
+    if (key == "volume-nocopy") return set_bool("NoCopy", value, own);
     const auto [name, text] = cut_at(value, '=');
     if (key == "bind-propagation") {
       own.set_text("Propagation", in_lower_case(value));
@@ -148,7 +148,7 @@ struct MountOptions {
       driver.put("Options", name, json_quoted(text));
     } else if (key == "volume-subpath" || key == "image-subpath") {
       own.set_text("Subpath", value);
-      body.need_version(45, "mount");
+      body.require_version(45, "mount");
     } else if (key == "tmpfs-size") {
       const auto bytes = read_bytes(value);
       TRY(bytes);
@@ -175,17 +175,18 @@ Result<void> set_volumes(const ContainerConfig& container, const std::string& in
     return label.first == api::kPersistentMountsLabel && label.second == "true";
   });
   std::string driver;
-  for (const Volume& volume : container.wants.volumes) {
-    const auto place = std::ranges::find(container.places, volume.target, &PlannedVolume::target);
-    if (place != container.places.end() && !place->subpath.empty()) {
+  for (const Volume& volume : container.spec.volumes) {
+    const auto place =
+        std::ranges::find(container.volume_mounts, volume.target, &PlannedVolume::target);
+    if (place != container.volume_mounts.end() && !place->subpath.empty()) {
       add_placeholder(volume.target, body.host);
-      body.order(keeper_protocol::kLastingMount, volume.target);
+      body.add_order(keeper_protocol::kPersistentMount, volume.target);
       continue;
     }
     TRY(add_volume(volume, container, inside, body));
     if (has_lasting_mounts && volume.secret.kind == api::Secret::Kind::None &&
         (volume.from == Volume::From::Host || volume.from == Volume::From::Provided))
-      body.order(keeper_protocol::kLastingMount, volume.target);
+      body.add_order(keeper_protocol::kPersistentMount, volume.target);
     if (volume.driver.empty() || !volume.driver_options.empty()) continue;
     if (!driver.empty() && driver != volume.driver) {
       return refuse("volumes: drivers '" + driver + "' and '" + volume.driver +
@@ -226,7 +227,7 @@ Result<void> apply_mount(const std::string& value, DockerBody& body) {
     if (key == "type") type = in_lower_case(text);
   }
   if (!types.contains(type)) return refuse("type: expected bind, volume, tmpfs or image");
-  if (type == "image") body.need_version(48, "mount");
+  if (type == "image") body.require_version(48, "mount");
   JsonObject mount;
   mount.set_text("Type", type);
   MountOptions options;
@@ -239,7 +240,7 @@ Result<void> apply_mount(const std::string& value, DockerBody& body) {
     } else if (key == "target" || key == "dst" || key == "destination") {
       mount.set_text("Target", text);
     } else if (key == "readonly" || key == "ro") {
-      set = set_switch("ReadOnly", text, mount);
+      set = set_bool("ReadOnly", text, mount);
     } else if (key == "consistency") {
       mount.set_text("Consistency", in_lower_case(text));
     } else if (key.starts_with(type + "-")) {

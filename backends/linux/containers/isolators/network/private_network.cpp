@@ -11,26 +11,26 @@
 namespace meseta {
 
 Result<void> plan_private_network(const ContainerConfig& container, ContainerPlan& plan) {
-  if (!plan.network.folder.empty() || services::parse_ip(container.wants.private_address) == 0)
+  if (!plan.network.folder.empty() || services::parse_ip(container.spec.private_address) == 0)
     return refuse("expected an address in the private network, and no other network");
   plan.network.folder = NetworkFolder::of(container.id).path();
-  plan.network.private_address = container.wants.private_address;
-  plan.network.extra_hosts = container.wants.extra_hosts;
-  plan.network.resolver = container.wants.resolver;
+  plan.network.private_address = container.spec.private_address;
+  plan.network.extra_hosts = container.spec.extra_hosts;
+  plan.network.resolver = container.spec.resolver;
   return plan_hostname(container, plan);
 }
 
 Result<void> PrivateNetwork::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  if (container.wants.private_address.empty()) return {};
+  if (container.spec.private_address.empty()) return {};
   TRY(plan_private_network(container, plan));
   if (!container.parent.empty()) plan_shared_network(container, plan.network);
-  TRY(plan_names(container, plan));
+  TRY(plan_name_files(container, plan));
   // Mount the file `hosts` instead of copying it, because a copy would miss the names that are
   // added later.
   for (ContainerPlan::Mount& mount : plan.mounts) {
     if (mount.source != plan.network.folder + "/hosts") continue;
     mount.kind = ContainerPlan::Mount::Kind::Provided;
-    mount.read_only = container.wants.image.empty() || container.wants.read_only;
+    mount.read_only = container.spec.image.empty() || container.spec.read_only;
   }
   return {};
 }
@@ -46,7 +46,7 @@ Result<void> PrivateNetwork::connect(const ContainerPlan& plan) const {
       static_cast<void>(set_network_setting(name, value));
     return Result<void>();
   }));
-  const auto member = private_network::Membership::in(network.folder);
+  const auto member = private_network::Membership::read(network.folder);
   return member ? member->connect(network.folder) : refuse(network.folder + ": cannot be read");
 }
 

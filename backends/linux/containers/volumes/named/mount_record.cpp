@@ -71,7 +71,8 @@ void MountRecord::remove(const std::string& work) const {
 
 bool MountRecord::container_runs(const std::string& work) const {
   const TaskFolder folder(work, task.framework, task.name);
-  return TaskFolder::records(folder.path(), container) && InitFolder(folder.path()).attended();
+  return TaskFolder::belongs_to(folder.path(), container) &&
+         InitFolder(folder.path()).has_live_init();
 }
 
 }  // namespace meseta

@@ -67,12 +67,12 @@ Result<void> check_driver_options(const api::Container::Volume& volume, bool roo
   return {};
 }
 
-Result<void> take_named_volume(api::Container::Volume& volume, const ContainerConfig& container,
-                               const NamedVolumeOptions& options, NamedVolumes& taken) {
+Result<void> extract_named_volume(api::Container::Volume& volume, const ContainerConfig& container,
+                                  const NamedVolumeOptions& options, NamedVolumes& taken) {
   const bool root = has_agent_rights(container);
   if (volume.path.empty()) return refuse("name: is empty");
   TRY(check_driver_options(volume, root, options));
-  if (container.wants.type == api::Container::Type::Docker) return {};
+  if (container.spec.type == api::Container::Type::Docker) return {};
   // An absolute path is a host path regardless of the driver, as in `docker run --volume`.
   if (volume.path.starts_with('/')) {
     volume.from = api::Container::Volume::From::Host;
@@ -144,12 +144,12 @@ Result<void> check_disk_of(const std::string& work, const std::string& name) {
 
 }  // namespace
 
-Result<NamedVolumes> NamedVolumes::take_from(ContainerConfig& container,
-                                             const NamedVolumeOptions& options) {
+Result<NamedVolumes> NamedVolumes::extract_from(ContainerConfig& container,
+                                                const NamedVolumeOptions& options) {
   NamedVolumes taken;
-  for (api::Container::Volume& volume : container.wants.volumes) {
+  for (api::Container::Volume& volume : container.spec.volumes) {
     if (volume.from != api::Container::Volume::From::Docker) continue;
-    if (const auto done = take_named_volume(volume, container, options, taken); !done) {
+    if (const auto done = extract_named_volume(volume, container, options, taken); !done) {
       return refuse("volume " + volume.target + ": docker_volume." + done.error().message);
     }
   }
@@ -160,12 +160,12 @@ Result<void> NamedVolumes::make_local(const ContainerConfig& container, const st
                                       ContainerPlan& plan) const {
   for (const std::string& name : local) {
     const std::string folder = named_volumes_in(container.work) + "/local/" + name;
-    auto made = make_in_named_volumes(container.work, "local/" + name);
-    if (made) made = check_disk_of(container.work, name);
-    if (made)
-      made = admit_to_volume(folder + "/roles", role.empty() ? "*" : role,
-                             has_agent_rights(container));
-    if (!made) return refuse("docker_volume '" + name + "': " + made.error().message);
+    auto created = make_in_named_volumes(container.work, "local/" + name);
+    if (created) created = check_disk_of(container.work, name);
+    if (created)
+      created = admit_to_volume(folder + "/roles", role.empty() ? "*" : role,
+                                has_agent_rights(container));
+    if (!created) return refuse("docker_volume '" + name + "': " + created.error().message);
     plan.local_volumes.push_back(folder + "/data");
   }
   return {};
@@ -179,7 +179,7 @@ void NamedVolumes::plan_mounted(const std::vector<std::string>& folders,
       if (mount.source == plugins[i].source) mount.source = folders.at(i);
     }
   }
-  if (options.chown) plan.given_volumes = folders;
+  if (options.chown) plan.chowned_volumes = folders;
 }
 
 // The path is made canonical, because a plan must not contain `..`. Removing `..` as text would be

@@ -18,20 +18,20 @@
 namespace meseta {
 
 struct NamedVolumes {
-  struct OfPlugin {
+  struct PluginVolume {
     api::Container::Volume volume;
     // A placeholder for the mount's source in the plan, until the plugin has returned the real
     // folder.
     std::string source;
   };
   std::vector<std::string> local;  // The names of the volumes that use the driver `local`.
-  std::vector<OfPlugin> plugins;
+  std::vector<PluginVolume> plugins;
 
   // Checks the named volumes of `container`, and replaces them in `container` with paths on the
   // host. The volumes of a Docker container are not replaced, because the Docker engine provides
   // them.
-  [[nodiscard]] static Result<NamedVolumes> take_from(ContainerConfig& container,
-                                                      const NamedVolumeOptions& options);
+  [[nodiscard]] static Result<NamedVolumes> extract_from(ContainerConfig& container,
+                                                         const NamedVolumeOptions& options);
   // Creates the folders of the local volumes and adds them to `plan`. Fails, among other reasons,
   // if a volume belongs only to other roles. An empty `role` means `*`.
   [[nodiscard]] Result<void> make_local(const ContainerConfig& container, const std::string& role,

@@ -43,7 +43,7 @@ void PluginMounts::later(Duration span, std::function<void()> work) {
 
 void PluginMounts::add(const UseRef& use) {
   volumes_[key_of(*use)].uses.push_back(use);
-  if (use->state != State::Doubtful) containers_[use->record.container].uses.push_back(use);
+  if (use->state != State::MaybeMounted) containers_[use->record.container].uses.push_back(use);
   later({}, [this, use] { advance(key_of(*use)); });
 }
 
@@ -54,7 +54,8 @@ void PluginMounts::recover() {
       continue;
     }
     const bool runs = record->container_runs(work_);
-    const auto use = std::make_shared<Use>(Use{*record, runs ? State::Mounted : State::Doubtful});
+    const auto use =
+        std::make_shared<Use>(Use{*record, runs ? State::Mounted : State::MaybeMounted});
     add(use);
     if (runs) watch(use);
   }
@@ -87,7 +88,7 @@ void PluginMounts::unmount_unused(const std::string& work, const NamedVolumeOpti
 }
 
 void PluginMounts::mount(const TaskId& task, const std::string& container,
-                         const std::vector<NamedVolumes::OfPlugin>& volumes,
+                         const std::vector<NamedVolumes::PluginVolume>& volumes,
                          std::function<void(const Result<Folders>&)> done) {
   containers_[container].mounted = std::move(done);
   for (std::size_t i = 0; i < volumes.size(); ++i) {
@@ -102,17 +103,17 @@ void PluginMounts::mount(const TaskId& task, const std::string& container,
 }
 
 void PluginMounts::release(const std::string& container, std::function<void()> done) {
-  Container& its = containers_[container];
-  its.mounted = nullptr;
-  its.released = std::move(done);
-  for (const UseRef& use : its.uses) {
+  Container& entry = containers_[container];
+  entry.mounted = nullptr;
+  entry.released = std::move(done);
+  for (const UseRef& use : entry.uses) {
     if (use->state == State::Mounted) use->state = State::Ended;
     later({}, [this, use] { advance(key_of(*use)); });
   }
-  later({}, [this, container] { tell(container, ""); });
+  later({}, [this, container] { notify(container, ""); });
 }
 
-bool PluginMounts::awaited(const Use& use) const {
+bool PluginMounts::is_awaited(const Use& use) const {
   const auto found = containers_.find(use.record.container);
   return found != containers_.end() && found->second.mounted != nullptr;
 }
@@ -123,14 +124,14 @@ void PluginMounts::advance(const Key& key) {
   if (found == volumes_.end() || found->second.calling) return;
   std::list<UseRef>& uses = found->second.uses;
   uses.remove_if([this](const UseRef& use) {
-    return use->state == State::Gone || (use->state == State::Wanted && !awaited(*use));
+    return use->state == State::Gone || (use->state == State::Wanted && !is_awaited(*use));
   });
   const bool used = std::any_of(uses.begin(), uses.end(), [](const UseRef& use) {
     return use->state == State::Mounted || use->state == State::Ended;
   });
   const auto next = std::find_if(uses.begin(), uses.end(), [used](const UseRef& use) {
     return use->state == State::Wanted || use->state == State::Ended ||
-           (use->state == State::Doubtful && !used);
+           (use->state == State::MaybeMounted && !used);
   });
   if (next == uses.end()) {
     if (uses.empty()) volumes_.erase(found);
@@ -140,11 +141,11 @@ void PluginMounts::advance(const Key& key) {
   use->begun = std::chrono::steady_clock::now();
   auto plugin = VolumePlugin::find(key.first, options_);
   if (!plugin) {
-    return later({}, [this, use, why = plugin.error().message] { activated(use, {why}); });
+    return later({}, [this, use, why = plugin.error().message] { on_activated(use, {why}); });
   }
   use->plugin = *std::move(plugin);
   // Activate the plugin before every mount and unmount, because it may have restarted.
-  call(use, "Plugin.Activate", "", &PluginMounts::activated);
+  call(use, "Plugin.Activate", "", &PluginMounts::on_activated);
 }
 
 void PluginMounts::call(const UseRef& use, const char* method, const std::string& fields,
@@ -157,32 +158,33 @@ void PluginMounts::call(const UseRef& use, const char* method, const std::string
                    });
 }
 
-void PluginMounts::activated(const UseRef& use, const Answer& answer) {
+void PluginMounts::on_activated(const UseRef& use, const Answer& answer) {
   const auto& kinds = plugin_field(answer.body, "Implements").items;
   const bool fits = std::any_of(kinds.begin(), kinds.end(),
                                 [](const JsonValue& kind) { return kind.text == "VolumeDriver"; });
   const Answer failure{answer.failure.empty() ? "the plugin is not a VolumeDriver"
                                               : answer.failure};
   if (use->state != State::Wanted) {
-    if (!fits) return unmounted(use, failure);
-    return call(use, "VolumeDriver.Unmount", mount_id_field(use->record), &PluginMounts::unmounted);
+    if (!fits) return on_unmounted(use, failure);
+    return call(use, "VolumeDriver.Unmount", mount_id_field(use->record),
+                &PluginMounts::on_unmounted);
   }
   if (!fits) return finish(use, State::Gone, failure);
-  call(use, "VolumeDriver.Get", "", &PluginMounts::looked_up);
+  call(use, "VolumeDriver.Get", "", &PluginMounts::on_looked_up);
 }
 
 // Handles the answer to Get. Create is called only for a missing volume, because some plugins
 // refuse to create a volume that exists.
-void PluginMounts::looked_up(const UseRef& use, const Answer& answer) {
+void PluginMounts::on_looked_up(const UseRef& use, const Answer& answer) {
   const bool missing = answer.failure.empty()
                            ? plugin_field(plugin_field(answer.body, "Volume"), "Name").text.empty()
                            : answer.refused;
-  if (!missing || !awaited(*use)) return created(use, answer);
-  call(use, "VolumeDriver.Create", ",\"Opts\":" + use->options, &PluginMounts::created);
+  if (!missing || !is_awaited(*use)) return on_created(use, answer);
+  call(use, "VolumeDriver.Create", ",\"Opts\":" + use->options, &PluginMounts::on_created);
 }
 
-void PluginMounts::created(const UseRef& use, const Answer& answer) {
-  if (!answer.failure.empty() || !awaited(*use)) return finish(use, State::Gone, answer);
+void PluginMounts::on_created(const UseRef& use, const Answer& answer) {
+  if (!answer.failure.empty() || !is_awaited(*use)) return finish(use, State::Gone, answer);
   const auto written = std::make_shared<Result<void>>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
@@ -193,13 +195,14 @@ void PluginMounts::created(const UseRef& use, const Answer& answer) {
         const auto self = weak.lock();
         if (!self) return;
         if (!*written) return self->finish(use, State::Gone, {written->error().message, true});
-        self->call(use, "VolumeDriver.Mount", mount_id_field(use->record), &PluginMounts::mounted);
+        self->call(use, "VolumeDriver.Mount", mount_id_field(use->record),
+                   &PluginMounts::on_mounted);
       });
 }
 
-void PluginMounts::mounted(const UseRef& use, const Answer& answer) {
+void PluginMounts::on_mounted(const UseRef& use, const Answer& answer) {
   if (!answer.failure.empty()) {
-    return finish(use, answer.refused ? State::Gone : State::Pausing, answer);
+    return finish(use, answer.refused ? State::Gone : State::BackingOff, answer);
   }
   const std::string& folder = use->folder = plugin_field(answer.body, "Mountpoint").text;
   if (!folder.starts_with('/') || folder.find_first_not_of("/.") == std::string::npos ||
@@ -207,14 +210,14 @@ void PluginMounts::mounted(const UseRef& use, const Answer& answer) {
     return finish(use, State::Ended,
                   {"VolumeDriver.Mount: expected a Mountpoint that is a path below /", true});
   }
-  finish(use, awaited(*use) ? State::Mounted : State::Ended, answer);
+  finish(use, is_awaited(*use) ? State::Mounted : State::Ended, answer);
 }
 
-void PluginMounts::unmounted(const UseRef& use, const Answer& answer) {
+void PluginMounts::on_unmounted(const UseRef& use, const Answer& answer) {
   if (answer.refused && ++use->refusals == kUnmountRefusalsMax) {
     return finish(use, State::Gone, {answer.failure + "; this was the last attempt", true});
   }
-  finish(use, answer.failure.empty() ? State::Gone : State::Pausing, answer);
+  finish(use, answer.failure.empty() ? State::Gone : State::BackingOff, answer);
 }
 
 void PluginMounts::finish(const UseRef& use, State state, const Answer& answer) {
@@ -226,7 +229,7 @@ void PluginMounts::finish(const UseRef& use, State state, const Answer& answer) 
   if (!answer.failure.empty() && !answer.refused) {
     for (const UseRef& other : volume.uses) {
       if (other->state == State::Wanted) settle(other, State::Gone, answer.failure);
-      if (other->state == State::Ended) settle(other, State::Pausing, answer.failure);
+      if (other->state == State::Ended) settle(other, State::BackingOff, answer.failure);
     }
   }
   advance(key_of(*use));
@@ -236,9 +239,9 @@ void PluginMounts::settle(const UseRef& use, State state, const std::string& fai
   const MountRecord& record = use->record;
   const char* const step = std::exchange(use->state, state) == State::Wanted ? "mount" : "unmount";
   if (state == State::Gone) record.remove(work_);
-  if (state == State::Pausing) {
+  if (state == State::BackingOff) {
     later(use->pause, [this, use] {
-      use->state = State::Doubtful;
+      use->state = State::MaybeMounted;
       advance(key_of(*use));
     });
     use->pause = std::min(use->pause + use->pause, kUnmountPauseMax);
@@ -249,23 +252,23 @@ void PluginMounts::settle(const UseRef& use, State state, const std::string& fai
   }
   const std::chrono::nanoseconds took = std::chrono::steady_clock::now() - use->begun;
   if (observer_) observer_({record.task, record.container, {step, {took.count()}, why}});
-  later({}, [this, container = record.container, why] { tell(container, why); });
+  later({}, [this, container = record.container, why] { notify(container, why); });
 }
 
-void PluginMounts::tell(const std::string& container, const std::string& failure) {
+void PluginMounts::notify(const std::string& container, const std::string& failure) {
   const auto found = containers_.find(container);
   if (found == containers_.end()) return;
-  Container& its = found->second;
+  Container& entry = found->second;
   Folders folders;
   bool unmounting = false;
-  for (const UseRef& use : its.uses) {
+  for (const UseRef& use : entry.uses) {
     if (use->state == State::Mounted) folders.push_back(use->folder);
     if (use->state == State::Ended) unmounting = true;
   }
-  if (its.released && !unmounting) return containers_.extract(found).mapped().released();
-  if (!its.mounted) return;
-  if (!failure.empty()) return std::exchange(its.mounted, nullptr)(refuse(failure));
-  if (folders.size() == its.uses.size()) std::exchange(its.mounted, nullptr)(folders);
+  if (entry.released && !unmounting) return containers_.extract(found).mapped().released();
+  if (!entry.mounted) return;
+  if (!failure.empty()) return std::exchange(entry.mounted, nullptr)(refuse(failure));
+  if (folders.size() == entry.uses.size()) std::exchange(entry.mounted, nullptr)(folders);
 }
 
 }  // namespace meseta

@@ -47,7 +47,7 @@ class PluginMounts : public std::enable_shared_from_this<PluginMounts> {
   // `done`. After mount(), release() must be called, even if the mount failed.
   using Folders = std::vector<std::string>;
   void mount(const TaskId& task, const std::string& container,
-             const std::vector<NamedVolumes::OfPlugin>& volumes,
+             const std::vector<NamedVolumes::PluginVolume>& volumes,
              std::function<void(const Result<Folders>&)> done);
   [[nodiscard]] bool has(const std::string& container) const {
     return containers_.contains(container);
@@ -58,7 +58,7 @@ class PluginMounts : public std::enable_shared_from_this<PluginMounts> {
 
  private:
   using Answer = VolumePlugin::Answer;
-  enum class State : std::uint8_t { Wanted, Mounted, Ended, Doubtful, Pausing, Gone };
+  enum class State : std::uint8_t { Wanted, Mounted, Ended, MaybeMounted, BackingOff, Gone };
   struct Use {
     MountRecord record;
     State state = State::Wanted;
@@ -91,15 +91,15 @@ class PluginMounts : public std::enable_shared_from_this<PluginMounts> {
   // Calls `method` of the plugin, and passes the answer to `next`. `fields` is JSON text that is
   // added to the request after the volume's name.
   void call(const UseRef& use, const char* method, const std::string& fields, Next next);
-  void activated(const UseRef& use, const Answer& answer);
-  void looked_up(const UseRef& use, const Answer& answer);
-  void created(const UseRef& use, const Answer& answer);
-  void mounted(const UseRef& use, const Answer& answer);
-  void unmounted(const UseRef& use, const Answer& answer);
+  void on_activated(const UseRef& use, const Answer& answer);
+  void on_looked_up(const UseRef& use, const Answer& answer);
+  void on_created(const UseRef& use, const Answer& answer);
+  void on_mounted(const UseRef& use, const Answer& answer);
+  void on_unmounted(const UseRef& use, const Answer& answer);
   void finish(const UseRef& use, State state, const Answer& answer);
   void settle(const UseRef& use, State state, const std::string& failure);
-  void tell(const std::string& container, const std::string& failure);
-  [[nodiscard]] bool awaited(const Use& use) const;
+  void notify(const std::string& container, const std::string& failure);
+  [[nodiscard]] bool is_awaited(const Use& use) const;
 
   Reactor& reactor_;
   std::string work_;

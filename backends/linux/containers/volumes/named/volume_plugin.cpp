@@ -19,7 +19,7 @@ namespace {
 
 constexpr off_t kPluginFileBytesMax = 64 << 10;
 // The most bytes of a plugin's error message that a task's status shows.
-constexpr std::size_t kPluginWordsMax = 1'000;
+constexpr std::size_t kPluginErrorBytesMax = 1'000;
 constexpr const char* kPluginMediaType = "application/vnd.docker.plugins.v1.2+json";
 
 Result<VolumePlugin> plugin_at(std::string url, const JsonValue& tls) {
@@ -79,7 +79,7 @@ VolumePlugin::Answer plugin_answer(const ErrorOr<HttpResponse>& response) {
   }
   if (why.empty() && !body) return {.failure = "the answer is not JSON"};
   if (why.empty()) return {.body = *std::move(body)};
-  why.resize(std::min(why.size(), kPluginWordsMax));
+  why.resize(std::min(why.size(), kPluginErrorBytesMax));
   std::replace_if(
       why.begin(), why.end(), [](char each) { return each < ' ' || each > '~'; }, ' ');
   return {.failure = why, .refused = true};

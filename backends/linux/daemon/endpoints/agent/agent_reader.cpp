@@ -8,7 +8,7 @@ namespace {
 
 api::ContainerEntry container_entry(api::ContainerPath path, const RunTask& run) {
   if (!run.framework.valid()) return {.path = std::move(path)};
-  const SandboxPlace place = sandbox_place("", run);
+  const SandboxLocation place = sandbox_location("", run);
   return {.path = std::move(path),
           .framework = place.framework,
           .executor = place.executor,

@@ -42,7 +42,7 @@ void answer_at_end(NamedContainer& container, bool older_form, api::Encoding enc
         about_container(503, container.path, "has too many clients waiting for it"));
   }
   container.waiters.push_back(
-      {.has_left = [exchange] { return exchange->disconnected(); }, .tell = tell});
+      {.has_left = [exchange] { return exchange->disconnected(); }, .notify = tell});
 }
 
 }  // namespace

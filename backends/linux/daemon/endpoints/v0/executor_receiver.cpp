@@ -43,7 +43,7 @@ ExecutorReceiver::ExecutorReceiver(const RemoteExecutor::Host& host, const Agent
   const auto ended = [this](NodeId node, const TaskEnded& end) {
     return node == host_.agent && defer(end);
   };
-  host_.launcher.listen({.started = nullptr, .ended = ended});
+  host_.launcher.add_listener({.started = nullptr, .ended = ended});
   tend_later();
 }
 

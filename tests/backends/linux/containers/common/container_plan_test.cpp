@@ -22,11 +22,11 @@ TEST(ContainerPlan, IsReadAsItWasWritten) {
                 .command = {"c d"},
                 .variables = {"A=b\nc"},
                 .folder = "/w"},
-      .pull = {"pull", "a b"},
+      .pull_command = {"pull", "a b"},
       .pull_variables = {"V="},
       .image_use = "/u",
-      .by_image = true,
-      .fetch = {"fetch", "", "--uri"},
+      .uses_image_program = true,
+      .fetch_command = {"fetch", "", "--uri"},
       .namespaces = 3,
       .cgroups = {{"/g/1", {{"cpu.max", "1 2"}, {"a", ""}}}, {"/g/2", {}, "\1 \2"}},
       .mounts = {{.kind = MountKind::Host, .read_only = true, .source = "/x+y%20", .target = "/z"},
@@ -57,7 +57,7 @@ TEST(ContainerPlan, NothingElseIsRead) {
 
 Result<void> add(std::vector<Volume> volumes) {
   ContainerConfig config{.id = "c", .sandbox = "/srv/box", .parent = "/srv/parent"};
-  config.wants.volumes = std::move(volumes);
+  config.spec.volumes = std::move(volumes);
   ContainerPlan plan;
   return add_volumes(config, plan);
 }

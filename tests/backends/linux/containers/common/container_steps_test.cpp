@@ -116,13 +116,13 @@ TEST(ContainerSteps, WhatWasMadeLastIsTakenAwayFirst) {
 
 TEST(ContainerSteps, AnInitTellsHowFarItHasCome) {
   ContainerSteps steps;
-  EXPECT_TRUE(steps.read("isolate 5\nfetch 70\nexecute 0\nstarted"));
+  EXPECT_TRUE(steps.parse_report("isolate 5\nfetch 70\nexecute 0\nstarted"));
   EXPECT_THAT(names_of(steps.list), ElementsAre("isolate", "fetch", "execute"));
   EXPECT_EQ(steps.list[1].took, microseconds(70));
   EXPECT_EQ(failed_in(steps.list), "");
-  EXPECT_FALSE(steps.read("isolate 5\nfetch 6 no such file: x 7\n"));
+  EXPECT_FALSE(steps.parse_report("isolate 5\nfetch 6 no such file: x 7\n"));
   EXPECT_EQ(failed_in(steps.list), "fetch: no such file: x 7");
-  EXPECT_FALSE(steps.read(""));
+  EXPECT_FALSE(steps.parse_report(""));
 }
 
 }  // namespace

@@ -14,7 +14,7 @@ TEST(TaskFolder, ANameCannotLeadOutOfIt) {
     const std::filesystem::path path = folder.path();
     EXPECT_EQ(path.parent_path(), work.path("meta/0000000000000001-0002")) << name;
     EXPECT_EQ(path, path.lexically_normal()) << name;
-    ASSERT_TRUE(folder.make({.sandbox = "s", .outlives = true}).has_value()) << name;
+    ASSERT_TRUE(folder.make({.sandbox = "s", .outlives_agent = true}).has_value()) << name;
   }
   EXPECT_NE(TaskFolder(work.path(), {1, 2}, Text("..")).path(),
             TaskFolder(work.path(), {1, 2}, Text("%2E.")).path());
@@ -23,7 +23,7 @@ TEST(TaskFolder, ANameCannotLeadOutOfIt) {
 TEST(TaskFolder, OthersMayNotLookIntoIt) {
   const TempFolder work;
   const TaskFolder folder(work.path(), {1, 2}, Text("t"));
-  ASSERT_TRUE(folder.make({.sandbox = "s", .outlives = true}).has_value());
+  ASSERT_TRUE(folder.make({.sandbox = "s", .outlives_agent = true}).has_value());
   EXPECT_EQ(std::filesystem::status(folder.path()).permissions(),
             std::filesystem::perms::owner_all);
 }
@@ -31,11 +31,11 @@ TEST(TaskFolder, OthersMayNotLookIntoIt) {
 TEST(TaskFolder, WhatShouldHaveEndedIsFoundWhateverItsName) {
   const TempFolder work;
   ASSERT_TRUE(TaskFolder(work.path(), {1, 2}, Text("ends"))
-                  .make({.sandbox = "s", .outlives = true})
+                  .make({.sandbox = "s", .outlives_agent = true})
                   .has_value());
   EXPECT_TRUE(TaskFolder::leftovers(work.path()).empty());
   const TaskFolder mortal(work.path(), {1, 2}, Text("status"));
-  ASSERT_TRUE(mortal.make({.sandbox = "s", .outlives = false}).has_value());
+  ASSERT_TRUE(mortal.make({.sandbox = "s", .outlives_agent = false}).has_value());
   ASSERT_EQ(TaskFolder::leftovers(work.path()).size(), 1U);
   EXPECT_EQ(TaskFolder::leftovers(work.path())[0].path(), mortal.path());
 }
@@ -44,8 +44,8 @@ TEST(TaskFolder, WhatIsPutAwayIsNotTheNextOfItsName) {
   const TempFolder work;
   const TaskFolder folder(work.path(), {1, 2}, Text("t"));
   for (int i = 0; i < 2; ++i) {  // At first there is none.
-    const TaskFolder old = folder.put_away();
-    ASSERT_TRUE(folder.make({.sandbox = "s", .outlives = true}).has_value());
+    const TaskFolder old = folder.move_aside();
+    ASSERT_TRUE(folder.make({.sandbox = "s", .outlives_agent = true}).has_value());
     old.remove();
     EXPECT_TRUE(std::filesystem::exists(folder.path()));
     EXPECT_EQ(TaskFolder::leftovers(work.path(), true).size(), 1U);
@@ -57,7 +57,7 @@ TEST(TaskFolder, ACopyIsDropped) {
   const std::string sandbox = all.path("original/runs/c1");
   std::filesystem::create_directories(sandbox);
   const TaskFolder folder(all.path("original"), {1, 2}, Text("t"));
-  ASSERT_TRUE(folder.make({.sandbox = sandbox, .outlives = true}).has_value());
+  ASSERT_TRUE(folder.make({.sandbox = sandbox, .outlives_agent = true}).has_value());
   constexpr auto kAll =
       std::filesystem::copy_options::recursive | std::filesystem::copy_options::copy_symlinks;
   std::filesystem::copy(all.path("original"), all.path("copy"), kAll);

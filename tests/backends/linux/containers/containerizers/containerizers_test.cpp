@@ -23,7 +23,7 @@ std::string why_refused(const std::string& names, const std::string& isolation,
                             ->prepare({.id = "c",
                                        .sandbox = "/srv/group/containers/c",
                                        .parent = "/srv/group",
-                                       .wants = wants});
+                                       .spec = wants});
   return accepted ? "" : accepted.error().message;
 }
 
@@ -53,10 +53,10 @@ TEST(Containerizers, AnAgentCanRefuseToShareItsPidNamespace) {
   };
   const auto names_the_flag = HasSubstr("--disallow-sharing-agent-pid-namespace");
   const api::Container sharing{.share_pid_namespace = true};
-  EXPECT_THAT(why({.wants = sharing}), names_the_flag);
-  EXPECT_THAT(why({.wants = {.docker = {.parameters = {{"pid", "host"}}}}}), names_the_flag);
-  EXPECT_EQ(why({.wants = sharing}, false), "");
-  EXPECT_EQ(why({.parent = "/srv/group", .wants = sharing}), "");
+  EXPECT_THAT(why({.spec = sharing}), names_the_flag);
+  EXPECT_THAT(why({.spec = {.docker = {.parameters = {{"pid", "host"}}}}}), names_the_flag);
+  EXPECT_EQ(why({.spec = sharing}, false), "");
+  EXPECT_EQ(why({.parent = "/srv/group", .spec = sharing}), "");
   EXPECT_EQ(why({}), "");
 }
 
@@ -81,7 +81,7 @@ TEST(Containerizers, WhatIsHarmlessToLeaveOutGivesAWarning) {
       {{.mem_max = 1}, "limits.mem is ignored: needs --isolation=cgroups/mem"}};
   for (const auto& [wants, warning] : cases) {
     EXPECT_TRUE((*isolation)->check(wants).has_value()) << warning;
-    EXPECT_THAT((*isolation)->warnings({.wants = wants}),
+    EXPECT_THAT((*isolation)->warnings({.spec = wants}),
                 ::testing::ElementsAre(HasSubstr(warning)));
   }
 }

@@ -21,10 +21,11 @@ class InitContainerizerTest : public testing::Test {
  protected:
   void SetUp() override {
     std::filesystem::create_directories(work_.path("runs/c1"));
-    ASSERT_TRUE(
-        folder_
-            .make({.sandbox = work_.path("runs/c1"), .containerizer = "process", .outlives = true})
-            .has_value());
+    ASSERT_TRUE(folder_
+                    .make({.sandbox = work_.path("runs/c1"),
+                           .containerizer = "process",
+                           .outlives_agent = true})
+                    .has_value());
   }
   void TearDown() override {
     containerizer_.forget("c1");
@@ -35,7 +36,7 @@ class InitContainerizerTest : public testing::Test {
   void launch() {
     const ContainerConfig config{.id = "c1", .sandbox = work_.path("runs/c1")};
     Preparation prepared = containerizer_.prepare(config);
-    ASSERT_EQ(prepared.answer, Preparation::Answer::Accepted) << prepared.why;
+    ASSERT_EQ(prepared.answer, Preparation::Answer::Accepted) << prepared.reason;
     ContainerLaunch launch{.container = config, .folder = folder_};
     launch.command.argv = {"/bin/sleep", seconds_};
     launch.survival = {.agent_lock = work_.path("lock"), .timeout = minutes(1)};

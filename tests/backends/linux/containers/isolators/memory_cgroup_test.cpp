@@ -37,7 +37,7 @@ TEST(KernelMemory, IsTheSumOfItsPartsIfVersion2HasNoTotal) {
 std::optional<std::uint64_t> oom_score_for(std::int64_t request, std::optional<std::int64_t> limit,
                                            bool is_executor = false) {
   ContainerConfig container{.mem_bytes = request << 20U, .is_executor = is_executor};
-  if (limit) container.wants.mem_max = *limit == INT64_MAX ? INT64_MAX : *limit * 1'000;
+  if (limit) container.spec.mem_max = *limit == INT64_MAX ? INT64_MAX : *limit * 1'000;
   return oom_score_of(container, std::int64_t{1'000} << 20U);
 }
 

@@ -29,11 +29,12 @@ TEST(ContainerLauncher, AFolderHasOneAgent) {
   const TempFolder work;
   Reactor reactor;
   ContainerLauncher launcher(reactor, MESETA_INIT);
-  ASSERT_TRUE(launcher.join({1}, work.path(), {}).has_value());
-  EXPECT_THAT(launcher.join({2}, work.path(), {}).error().message, HasSubstr("another process"));
-  launcher.leave({1});
-  EXPECT_TRUE(launcher.join({2}, work.path(), {}).has_value());
-  launcher.leave({2});
+  ASSERT_TRUE(launcher.add_agent({1}, work.path(), {}).has_value());
+  EXPECT_THAT(launcher.add_agent({2}, work.path(), {}).error().message,
+              HasSubstr("another process"));
+  launcher.remove_agent({1});
+  EXPECT_TRUE(launcher.add_agent({2}, work.path(), {}).has_value());
+  launcher.remove_agent({2});
 }
 
 // Some containers start while others end, and each exit status is reported correctly.
@@ -44,7 +45,7 @@ TEST(ContainerLauncher, ManyThatBeginAndEndAtOnceAreToldApart) {
   contracts::Recorder recorder;
   const NodeId agent = reactor.loop().add(recorder);
   ContainerLauncher launcher(reactor, MESETA_INIT);
-  ASSERT_TRUE(launcher.join(agent, work.path(), {}).has_value());
+  ASSERT_TRUE(launcher.add_agent(agent, work.path(), {}).has_value());
   for (int i = 0; i < kTasks; ++i) {
     const TaskInfo task{.name = Text(std::to_string(i)),
                         .payload = api::shell_payload("sleep 0.0" + std::to_string(i % 10))};
@@ -58,7 +59,7 @@ TEST(ContainerLauncher, ManyThatBeginAndEndAtOnceAreToldApart) {
     const auto& told = end.event.as<TaskEnded>();
     EXPECT_EQ(told.state, TaskState::Finished) << told.task.view() << ": " << told.message.view();
   }
-  launcher.leave(agent);
+  launcher.remove_agent(agent);
 }
 
 // So the first update can name it.
@@ -68,7 +69,7 @@ TEST(ContainerLauncher, TheContainerOfATaskIsKnownAtOnce) {
   contracts::Recorder recorder;
   const NodeId agent = reactor.loop().add(recorder);
   ContainerLauncher launcher(reactor, MESETA_INIT);
-  ASSERT_TRUE(launcher.join(agent, work.path(), {}).has_value());
+  ASSERT_TRUE(launcher.add_agent(agent, work.path(), {}).has_value());
   const TaskInfo task{.name = Text("t"), .payload = api::shell_payload("sleep 1000")};
   launcher.launch(agent, {.framework = kTheirs, .task = make_ref(task)});
   const auto before = launcher.find_container(agent, {kTheirs, Text("t")}, "");
@@ -80,7 +81,7 @@ TEST(ContainerLauncher, TheContainerOfATaskIsKnownAtOnce) {
   ASSERT_TRUE(after.has_value());
   EXPECT_EQ(after->container, before->container);
   EXPECT_TRUE(after->pid.has_value());
-  launcher.leave(agent);
+  launcher.remove_agent(agent);
 }
 
 // The task is in no cgroup, which is how tasks without an init are found.
@@ -170,7 +171,7 @@ TEST(ContainerLauncher, WhatOutlivesItsAgentEndsWhenNoOtherComesInTime) {
   contracts::Recorder recorder;
   const NodeId agent = reactor.loop().add(recorder);
   ContainerLauncher launcher(reactor, MESETA_INIT, seconds(2));
-  ASSERT_TRUE(launcher.join(agent, work.path(), {}).has_value());
+  ASSERT_TRUE(launcher.add_agent(agent, work.path(), {}).has_value());
   launcher.launch(
       agent,
       {.framework = kTheirs,
@@ -178,11 +179,11 @@ TEST(ContainerLauncher, WhatOutlivesItsAgentEndsWhenNoOtherComesInTime) {
        .checkpoint = true});
   ASSERT_TRUE(eventually(reactor, [&] { return !recorder.all<TaskStarted>().empty(); }));
   reactor.run_for(seconds(3));
-  EXPECT_TRUE(folder.attended());  // While its agent runs.
+  EXPECT_TRUE(folder.has_live_init());  // While its agent runs.
 
-  launcher.leave(agent);
-  EXPECT_TRUE(folder.attended());
-  ASSERT_TRUE(eventually(reactor, [&] { return !folder.attended(); }));
+  launcher.remove_agent(agent);
+  EXPECT_TRUE(folder.has_live_init());
+  ASSERT_TRUE(eventually(reactor, [&] { return !folder.has_live_init(); }));
   EXPECT_TRUE(folder.status()->killed);
 }
 

@@ -132,7 +132,7 @@ TEST(Containers, MayBeTheSameForAllWhoDescribeNone) {
   const auto standard =
       api::parse_container(std::string(R"({"type": "MESOS", )") + kPrivateTmp + "}");
   ASSERT_TRUE(standard.has_value());
-  ContainerHost host("filesystem/shared", {.otherwise = *standard});
+  ContainerHost host("filesystem/shared", {.default_container = *standard});
   host.launch_described("echo > /var/tmp/meseta-mine; ls /var/tmp", "", "");
   EXPECT_EQ(host.end().out, "meseta-mine\n");
   EXPECT_FALSE(std::filesystem::exists("/var/tmp/meseta-mine"));
@@ -383,7 +383,7 @@ TEST(Isolation, GivesNoTaskOfAGroupTheIpcNamespaceOfTheAgent) {
   const auto together = Isolation::make("", {});
   ASSERT_TRUE(apart.has_value() && together.has_value());
   ContainerConfig container{
-      .id = "c", .sandbox = "/srv/box", .wants = {.share_ipc_namespace = true}};
+      .id = "c", .sandbox = "/srv/box", .spec = {.share_ipc_namespace = true}};
   EXPECT_TRUE((*apart)->prepare(container).has_value());
   container.parent = "/srv/parent";
   const auto refused = (*apart)->prepare(container);
@@ -397,7 +397,7 @@ TEST(Isolation, GivesATaskOfAGroupThePidNamespaceOfItsExecutorAndNotOfTheAgent) 
   const auto isolation = Isolation::make("namespaces/pid", {});
   ASSERT_TRUE(isolation.has_value());
   ContainerConfig container{
-      .id = "c", .sandbox = "/srv/box", .wants = {.share_pid_namespace = true}};
+      .id = "c", .sandbox = "/srv/box", .spec = {.share_pid_namespace = true}};
   EXPECT_EQ((*isolation)->prepare(container)->namespaces & CLONE_NEWPID, 0);
 
   container.parent = "/srv/parent";
@@ -408,7 +408,7 @@ TEST(Isolation, GivesATaskOfAGroupThePidNamespaceOfItsExecutorAndNotOfTheAgent) 
   EXPECT_FALSE(plan->cgroups.empty());
   EXPECT_TRUE(parse_container_plan(to_text(*plan)) == *plan);
 
-  container.wants.share_pid_namespace = false;
+  container.spec.share_pid_namespace = false;
   EXPECT_EQ((*isolation)->prepare(container)->shared_pids, "");
 }
 

@@ -35,9 +35,9 @@ class OneTask {
         launcher_(reactor_, MESETA_INIT, minutes(15),
                   *Containerizers::make("mesos", isolation, fault_options(images))),
         work_(work.path()) {
-    EXPECT_TRUE(launcher_.join(agent_, work_, {}).has_value());
+    EXPECT_TRUE(launcher_.add_agent(agent_, work_, {}).has_value());
   }
-  ~OneTask() { launcher_.leave(agent_); }
+  ~OneTask() { launcher_.remove_agent(agent_); }
   OneTask(const OneTask&) = delete;
   OneTask& operator=(const OneTask&) = delete;
 

@@ -39,7 +39,7 @@ TEST(ImageHealth, TheTaskReplacesOnlyTheNumbersThatItNames) {
   const std::vector<std::string> replacements{"0", "9000000000", "0", "0", "0"};
   ImageHealth health(words, replacements, {});
 
-  EXPECT_EQ(health.hear(true, {}), true);
+  EXPECT_EQ(health.record_result(true, {}), true);
 
   EXPECT_EQ(health.next_run(), Time{} + seconds(7));
   EXPECT_EQ(health.timeout(), seconds(9));
@@ -56,17 +56,17 @@ RC_GTEST_PROP(ImageHealth, IsNeverUnhealthySoonerThanInDockerNorMuchLater, ()) {
   ImageHealth health({std::to_string(interval.ns), "0", std::to_string(grace.ns), "0",
                       std::to_string(retries), "a"},
                      {}, {});
-  if (was_healthy) RC_ASSERT(health.hear(true, {}).value_or(false));
+  if (was_healthy) RC_ASSERT(health.record_result(true, {}).value_or(false));
 
   Time now = health.next_run();
-  while (!health.hear(false, now).has_value()) now = health.next_run();
+  while (!health.record_result(false, now).has_value()) now = health.next_run();
 
   const Duration first = was_healthy ? interval : std::max(interval, grace);
   const Time in_docker = Time{} + first + interval * (retries - 1);
   RC_ASSERT(now.ns >= in_docker.ns);
   RC_ASSERT(now.ns <= (in_docker + seconds(5) * retries).ns);
-  RC_ASSERT(!health.hear(false, health.next_run()).has_value());
-  RC_ASSERT(health.hear(true, health.next_run()).value_or(false));
+  RC_ASSERT(!health.record_result(false, health.next_run()).has_value());
+  RC_ASSERT(health.record_result(true, health.next_run()).value_or(false));
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ TEST(Images, WithMoreLayersAreRefused) {
   for (int i = 0; i < 126; ++i) layers += "base\n";
   images.write("all", layers);
   ContainerConfig container;
-  container.wants.image = "all";
+  container.spec.image = "all";
   ContainerPlan plan;
   const auto prepared = OwnFileSystem({.folder = images.path()}).prepare(container, plan);
   ASSERT_FALSE(prepared.has_value());

@@ -14,7 +14,7 @@ class ParentSandboxesTest : public testing::Test {
                         .executor = make_ref(ExecutorInfo{.name = Text(executor)})};
     return {.framework = kFramework, .task = make_ref(info)};
   }
-  std::string enter(const RunTask& run) { return all_.enter(run, sandbox_place("/w", run)); }
+  std::string enter(const RunTask& run) { return all_.add_task(run, sandbox_location("/w", run)); }
   std::string enter(const char* task, const char* executor = "group") {
     return enter(member(task, executor));
   }
@@ -28,9 +28,9 @@ TEST_F(ParentSandboxesTest, AllWhoseExecutorIsThereHaveTheSame) {
   const std::string first = enter("a");
   EXPECT_EQ(enter("b"), first);
   EXPECT_NE(enter("c", "another"), first);
-  all_.ended(id("a"));
+  all_.on_ended(id("a"));
   EXPECT_EQ(enter("d"), first);
-  for (const char* const task : {"b", "d"}) all_.ended(id(task));
+  for (const char* const task : {"b", "d"}) all_.on_ended(id(task));
   EXPECT_NE(enter("a"), first) << "an executor began with what another had left";
 }
 
@@ -50,10 +50,10 @@ TEST_F(ParentSandboxesTest, OneThatOutlivesTheAgentIsThereUntilItIsReaped) {
   RunTask run = member("a", "group");
   run.checkpoint = true;
   const std::string first = enter(run);
-  all_.ended(id("a"));
+  all_.on_ended(id("a"));
   EXPECT_EQ(enter("b"), first) << "its group was not launched at once";
-  all_.ended(id("b"));
-  all_.reaped(id("a"));
+  all_.on_ended(id("b"));
+  all_.on_reaped(id("a"));
   EXPECT_NE(enter("c"), first);
 }
 

@@ -28,7 +28,7 @@ class SandboxGcTest : public testing::Test {
     const auto sandbox = make_member_sandbox(group_, name, std::nullopt);
     EXPECT_TRUE(sandbox.has_value()) << sandbox.error().message;
     TaskFolder task(work_.path(), FrameworkId{1, 2}, Text(name));
-    EXPECT_TRUE(task.make({.sandbox = *sandbox, .outlives = true}).has_value());
+    EXPECT_TRUE(task.make({.sandbox = *sandbox, .outlives_agent = true}).has_value());
     return task;
   }
   static void make_older(const std::string& sandbox, std::chrono::hours by) {
@@ -44,7 +44,7 @@ TEST_F(SandboxGcTest, OnlyThoseThatAreOlderGo) {
   const std::string first = make("a");
   const std::string second = make("a");
   const std::string other = make("b");
-  keep_framework({work_.path(), "agent", "framework", "a"}, "its description");
+  write_framework_file({work_.path(), "agent", "framework", "a"}, "its description");
   std::ofstream(first + "/stdout") << "x";
   make_older(first, std::chrono::hours(3));
   make_older(second, std::chrono::hours(1));
@@ -82,7 +82,7 @@ TEST_F(SandboxGcTest, NothingOutsideOfThemGoes) {
 TEST_F(SandboxGcTest, ATaskKeepsItsOwnAndAgeCountsFromItsEnd) {
   const std::string sandbox = make("t");
   const TaskFolder task(work_.path(), {1, 2}, Text("t"));
-  ASSERT_TRUE(task.make({.sandbox = sandbox, .outlives = true}).has_value());
+  ASSERT_TRUE(task.make({.sandbox = sandbox, .outlives_agent = true}).has_value());
   make_older(sandbox, std::chrono::hours(5));
   SandboxGc::remove(work_.path(), hours(2));
   ASSERT_TRUE(fs::exists(sandbox)) << "a task's sandbox was taken from it";
@@ -99,7 +99,7 @@ TEST_F(SandboxGcTest, AContainerKeepsWhatItWritesOverItsImage) {
   const std::string root = sandbox + ".root";
   fs::create_directory(root);
   const TaskFolder task(work_.path(), {1, 2}, Text("t"));
-  ASSERT_TRUE(task.make({.sandbox = sandbox, .outlives = true}).has_value());
+  ASSERT_TRUE(task.make({.sandbox = sandbox, .outlives_agent = true}).has_value());
   make_older(root, std::chrono::hours(5));
   SandboxGc::remove(work_.path(), hours(2));
   ASSERT_TRUE(fs::exists(root));

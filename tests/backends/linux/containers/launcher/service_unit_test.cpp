@@ -12,7 +12,7 @@ namespace {
 std::string found(std::string_view cgroups) {
   const auto service = ServiceUnit::find(cgroups);
   if (!service) return "none";
-  return (service->of_user ? "user's " : "") + service->name;
+  return (service->is_user_unit ? "user's " : "") + service->name;
 }
 
 TEST(ServiceUnit, IsFoundByTheCgroupOfAProcess) {
@@ -39,7 +39,7 @@ class KillMode : public testing::Test {
   std::string from(const std::string& script, Duration patience = seconds(10)) {
     folder_.write("systemctl", "#!/bin/sh\n" + script);
     std::filesystem::permissions(folder_.path("systemctl"), std::filesystem::perms::owner_all);
-    return ServiceUnit{.name = "a.service", .of_user = of_user_}.kill_mode(
+    return ServiceUnit{.name = "a.service", .is_user_unit = of_user_}.kill_mode(
         folder_.path("systemctl"), patience);
   }
 

@@ -21,7 +21,7 @@ TEST(UdpFlows, OnlyFlowsToTheMachineThatDisagreeWithItsPortsAreMisled) {
                               udp_flow("192.0.2.7", 516, "192.0.2.7") +   // It is for another host.
                               udp_flow("192.0.2.1", 517, "10.208.0.3") +  // Its port has closed.
                               udp_flow("192.0.2.1", 518, "172.17.0.2");   // Docker has its port.
-  EXPECT_EQ(misled_flows(listing, {own}, ports, services::parse_ip("10.208.0.3")),
+  EXPECT_EQ(stale_flows(listing, {own}, ports, services::parse_ip("10.208.0.3")),
             (std::set<Endpoint>{{own, 514}, {own, 517}}));
 }
 

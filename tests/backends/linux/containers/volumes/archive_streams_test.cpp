@@ -46,7 +46,8 @@ class ArchiveStreamsTest : public ::testing::TestWithParam<bool> {
     outcome.reset();
     return [&](const std::optional<ArchiveFailure>& failure) {
       copy.reset();
-      outcome = !failure ? "done" : (failure->of_network ? "network: " : "here: ") + failure->why;
+      outcome =
+          !failure ? "done" : (failure->is_network_error ? "network: " : "here: ") + failure->why;
     };
   }
 
@@ -79,7 +80,7 @@ class ArchiveStreamsTest : public ::testing::TestWithParam<bool> {
   }
 
   void fetch(const std::string& target = "/") {
-    from_.use = to_.use = ArchiveTerms::Use::Move;
+    from_.use = to_.use = ArchiveOptions::Use::Move;
     fetching_ = fetch_archive(reactor_, to_, address_, target, caller_, into(fetched_, fetching_));
   }
 
@@ -115,8 +116,8 @@ class ArchiveStreamsTest : public ::testing::TestWithParam<bool> {
   HttpServer server_{reactor_, std::bind_front(&ArchiveStreamsTest::serve, this), {}, admit};
   Caller caller_;
   std::string address_;
-  ArchiveTerms from_;
-  ArchiveTerms to_;
+  ArchiveOptions from_;
+  ArchiveOptions to_;
   std::shared_ptr<HttpExchange> held_;
   Outcome served_;
   Outcome fetched_;
@@ -191,17 +192,17 @@ TEST_P(ArchiveStreamsTest, ACopyThatIsDestroyedIsAFailureOfTheNetworkForItsPeer)
 
 TEST_P(ArchiveStreamsTest, ASilentPeerIsAFailureOfTheNetwork) {
   const Descriptor held = hold_folder();
-  from_.silence_max = milliseconds(50);
+  from_.idle_timeout = milliseconds(50);
   fetch();
   EXPECT_THAT(await(served_), ::testing::MatchesRegex("network: .*timed out"));
 
-  to_.silence_max = milliseconds(50);
+  to_.idle_timeout = milliseconds(50);
   fetch("/silent");
   EXPECT_THAT(await(fetched_), ::testing::MatchesRegex("network: .*timed out"));
 }
 
 TEST_P(ArchiveStreamsTest, ASilentUploadIsAFailureOfTheNetwork) {
-  to_.silence_max = milliseconds(50);
+  to_.idle_timeout = milliseconds(50);
   std::promise<void> go_on;
   const auto client = std::async([&] {
     return HttpClient::of(address_, caller_)->upload({.method = "POST", .path = "/"}, [&] {

@@ -19,10 +19,10 @@ class AgentTransportTest : public testing::Test {
  protected:
   // Runs the tasks in `containers`.
   struct Host final : HostLauncher {
-    [[nodiscard]] Result<void> join(NodeId, std::string, std::optional<Access>) override {
+    [[nodiscard]] Result<void> add_agent(NodeId, std::string, std::optional<Access>) override {
       return {};
     }
-    void leave(NodeId) override {}
+    void remove_agent(NodeId) override {}
     void launch(NodeId, const RunTask&) override {}
     void check(NodeId, const RunTask&, CheckPurpose) override {}
     void kill(NodeId, FrameworkId, const Text&, Duration) override {}

@@ -32,7 +32,7 @@ TEST(ScriptLauncher, TasksEndAsTheirScriptsSayOrWithTheAgent) {
   contracts::Recorder recorder;
   const NodeId agent = reactor.loop().add(recorder);
   ScriptLauncher launcher(std::make_unique<ContainerLauncher>(reactor, MESETA_INIT));
-  ASSERT_TRUE(launcher.join(agent, work.path(), {}).has_value());
+  ASSERT_TRUE(launcher.add_agent(agent, work.path(), {}).has_value());
   const auto launch = [&](const char* name, const TaskScript& script) {
     launcher.launch(agent, {.framework = {1, 2},
                             .task = make_ref(TaskInfo{.name = Text(name),
@@ -54,9 +54,9 @@ TEST(ScriptLauncher, TasksEndAsTheirScriptsSayOrWithTheAgent) {
   EXPECT_EQ(ends, (std::map<std::string, TaskState>{{"finishes", TaskState::Finished},
                                                     {"fails", TaskState::Failed}}));
   const InitFolder hangs(TaskFolder(work.path(), {1, 2}, Text("hangs")).path());
-  EXPECT_TRUE(hangs.attended());
-  launcher.leave(agent);
-  EXPECT_FALSE(hangs.attended());
+  EXPECT_TRUE(hangs.has_live_init());
+  launcher.remove_agent(agent);
+  EXPECT_FALSE(hangs.has_live_init());
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ namespace meseta::docker {
 
 namespace {
 
-bool copy_at_once(const Descriptor& from, const std::string& to) {
+bool copy_atomically(const Descriptor& from, const std::string& to) {
   const std::string draft = has_entries(from) ? to + ".draft-" + std::to_string(getpid()) : to;
   if (draft != to && mkdir(draft.c_str(), 0700) != 0) return false;
   const Descriptor folder(open(draft.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
@@ -49,7 +49,8 @@ int copy_into_mount(const std::string& from, const Descriptor& mount, const std:
   if (source.get() < 0) return errno;
   const pid_t child = fork();
   if (child == 0) {
-    const bool is_copied = fchdir(mount.get()) == 0 && chroot(".") == 0 && copy_at_once(source, to);
+    const bool is_copied =
+        fchdir(mount.get()) == 0 && chroot(".") == 0 && copy_atomically(source, to);
     _exit(is_copied ? 0 : std::max(errno, 1));
   }
   int status = 0;

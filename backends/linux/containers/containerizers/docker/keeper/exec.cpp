@@ -32,7 +32,7 @@ namespace {
 // Returns the container's plan. `keeper` is the /proc folder of the container's meseta-docker,
 // whose first argument is the task folder.
 ContainerPlan plan_of(const std::string& keeper) {
-  const std::string arguments = init::rest_of(open((keeper + "/cmdline").c_str(), O_RDONLY));
+  const std::string arguments = init::read_and_close(open((keeper + "/cmdline").c_str(), O_RDONLY));
   const std::size_t folder = std::min(arguments.find('\0'), arguments.size() - 1) + 1;
   return init::read_plan(arguments.c_str() + folder).value_or(ContainerPlan());
 }
@@ -41,12 +41,12 @@ ContainerPlan plan_of(const std::string& keeper) {
 // command.
 class ExecInput {
  public:
-  [[nodiscard]] pollfd wanted(int socket) const {
+  [[nodiscard]] pollfd poll_entry(int socket) const {
     if (!unsent_.empty()) return {socket, POLLOUT, 0};
     return {ended_ ? -1 : STDIN_FILENO, POLLIN, 0};
   }
 
-  void go_on(int socket) {
+  void forward(int socket) {
     if (unsent_.empty()) {
       const ssize_t size = read(STDIN_FILENO, part_.data(), part_.size());
       ended_ = size <= 0;
@@ -87,19 +87,21 @@ class Exec {
   // Runs the command and returns its exit code. If there is no exit code, this process kills
   // itself.
   int run(sigset_t ends) {
-    const auto made = engine_.ask("POST", "/containers/" + container_.name + "/exec", body());
-    if (!made || !made->good()) {
-      std::fprintf(stderr, "%s\n", (made ? made->message() : made.error().message).c_str());
+    const auto created =
+        engine_.request("POST", "/containers/" + container_.name + "/exec", body());
+    if (!created || !created->good()) {
+      std::fprintf(stderr, "%s\n",
+                   (created ? created->message() : created.error().message).c_str());
       init::end_by_signal(SIGKILL);
     }
-    path_ = "/exec/" + made->value("Id");
+    path_ = "/exec/" + created->value("Id");
     auto call = engine_.begin(
         "POST", path_ + "/start",
         has_terminal() ? R"({"Detach":false,"Tty":true})" : R"({"Detach":false,"Tty":false})");
     sigdelset(&ends, SIGCHLD);
     const Descriptor asked(signalfd(-1, &ends, SFD_CLOEXEC));
     const bool ended = call && wait_for(*call, asked.get());
-    const auto state = engine_.ask("GET", path_ + "/json");
+    const auto state = engine_.request("GET", path_ + "/json");
     const std::string code = state && state->good() ? state->value("ExitCode") : "";
     if (ended && !code.empty()) {
       if (options_.check) kill_leftovers(*state);
@@ -115,7 +117,7 @@ class Exec {
   // Returns true for a check that is a shell command. Such a shell gets a trap that reaps its
   // killed children. Otherwise the container's first process would inherit these children, and most
   // programs would leave them as zombies.
-  [[nodiscard]] bool has_trap() const {
+  [[nodiscard]] bool is_shell_check() const {
     const std::vector<std::string>& command = options_.command;
     return options_.check && command.size() == 3 && command[1] == "-c" &&
            (command[0] == "sh" || command[0] == "/bin/sh");
@@ -124,7 +126,7 @@ class Exec {
   [[nodiscard]] std::string body() const {
     JsonObject body;
     std::vector<std::string> command = options_.command;
-    if (has_trap()) command.back().insert(0, "trap 'wait; exit 143' TERM; ");
+    if (is_shell_check()) command.back().insert(0, "trap 'wait; exit 143' TERM; ");
     body.set_texts("Cmd", command);
     for (char** variable = environ; *variable != nullptr; ++variable)
       body.add_text("Env", *variable);
@@ -143,10 +145,10 @@ class Exec {
   ProcessFamily family() {
     constexpr int kAttemptsMax = 60;
     for (int attempt = 0; attempt < kAttemptsMax; ++attempt) {
-      const auto state = engine_.ask("GET", path_ + "/json");
+      const auto state = engine_.request("GET", path_ + "/json");
       if (!state || !state->good()) break;
-      ProcessFamily its = family_in(*state);
-      if (its.first() > 0 || !state->value("ExitCode").empty()) return its;
+      ProcessFamily processes = family_in(*state);
+      if (processes.first() > 0 || !state->value("ExitCode").empty()) return processes;
       poll(nullptr, 0, 50);
     }
     return family_in({});
@@ -159,41 +161,42 @@ class Exec {
   // Kills the processes that a finished check has left running. The process group is tested first,
   // because it is usually empty and reading all processes is slow.
   void kill_leftovers(const DockerEngine::Answer& state) const {
-    ProcessFamily its = family_in(state);
-    if (its.first() > 1 && (kill(-its.first(), 0) == 0 || errno == EPERM)) its.kill_others();
+    ProcessFamily processes = family_in(state);
+    if (processes.first() > 1 && (kill(-processes.first(), 0) == 0 || errno == EPERM))
+      processes.kill_others();
   }
 
   void kill_all() {
     // How long the shell may take to run its trap. The agent waits a little longer before it kills
     // this process.
     constexpr int kTrapMs = 3'000;
-    ProcessFamily its = family();
+    ProcessFamily processes = family();
     // Both SIGTERM and SIGSTOP prevent the first process from starting further commands.
-    its.send(has_trap() ? SIGTERM : SIGSTOP, {its.first()});
-    its.kill_others();
-    const Descriptor first = its.open(its.first());
+    processes.send(is_shell_check() ? SIGTERM : SIGSTOP, {processes.first()});
+    processes.kill_others();
+    const Descriptor first = processes.open(processes.first());
     pollfd ended{.fd = first.get(), .events = POLLIN, .revents = 0};
-    if (has_trap() && first.get() >= 0) poll(&ended, 1, kTrapMs);
-    its.send(SIGKILL, {its.first()});
-    its.kill_others();
+    if (is_shell_check() && first.get() >= 0) poll(&ended, 1, kTrapMs);
+    processes.send(SIGKILL, {processes.first()});
+    processes.kill_others();
   }
 
   // Reads a signal from the signalfd `asked`. SIGTERM is forwarded to the command's process group.
   // Returns false for any other signal, by which the agent asks to kill the command at once.
-  bool pass_on_signal(int asked) {
+  bool forward_signal(int asked) {
     signalfd_siginfo signal{};
     if (read(asked, &signal, sizeof signal) <= 0 || signal.ssi_signo != SIGTERM) return false;
-    ProcessFamily its = family();
-    std::vector<int> group = its.others();
-    std::erase_if(group, [&](int pid) { return getpgid(pid) != its.first(); });
-    group.insert(group.begin(), its.first());
-    its.send(SIGTERM, group);
+    ProcessFamily processes = family();
+    std::vector<int> group = processes.others();
+    std::erase_if(group, [&](int pid) { return getpgid(pid) != processes.first(); });
+    group.insert(group.begin(), processes.first());
+    processes.send(SIGTERM, group);
     return true;
   }
 
   void resize(const winsize& size) {
-    static_cast<void>(engine_.ask("POST", path_ + "/resize?h=" + std::to_string(size.ws_row) +
-                                              "&w=" + std::to_string(size.ws_col)));
+    static_cast<void>(engine_.request("POST", path_ + "/resize?h=" + std::to_string(size.ws_row) +
+                                                  "&w=" + std::to_string(size.ws_col)));
   }
 
   // Copies the command's input and output until the command has ended. Returns false if the agent
@@ -212,15 +215,15 @@ class Exec {
       std::array<pollfd, 4> all{{{call.descriptor(), call.events(), 0},
                                  {asked, POLLIN, 0},
                                  {window, POLLIN, 0},
-                                 input.wanted(call.descriptor())}};
+                                 input.poll_entry(call.descriptor())}};
       if (!begun || !options_.input) all[3].fd = -1;
       const auto most = std::min<long long>(left.count(), INT_MAX);
       poll(all.data(), all.size(), span_ms > 0 ? static_cast<int>(most) : -1);
-      if (all[1].revents != 0 && !pass_on_signal(asked)) return false;
+      if (all[1].revents != 0 && !forward_signal(asked)) return false;
       if (all[2].revents != 0) {
         if (const auto size = read_window_size(window)) resize(*size);
       } else if (all[3].revents != 0) {
-        input.go_on(call.descriptor());
+        input.forward(call.descriptor());
       }
       const bool connected = call.send_and_receive().has_value();
       streams.write(call.take());
@@ -245,17 +248,17 @@ class Exec {
 
 int check(const char* keeper, const char* timeout, const std::vector<std::string>& command) {
   sigset_t signals;
-  if (!init::begin_command(STDERR_FILENO, signals)) return 1;
+  if (!init::set_up_command(STDERR_FILENO, signals)) return 1;
   return Exec(keeper, {.command = command,
                        .timeout_ms = std::atoll(timeout) / 1'000'000,
                        .check = true,
-                       .writers = init::check_writers(std::string("/proc/") + keeper, timeout)})
+                       .writers = init::writers_for_check(std::string("/proc/") + keeper, timeout)})
       .run(signals);
 }
 
 int run_nested(char** arguments, const std::vector<std::string>& command) {
   sigset_t signals;
-  if (!init::begin_command(init_protocol::kWindowPipe, signals)) return 1;
+  if (!init::set_up_command(init_protocol::kWindowPipe, signals)) return 1;
   Exec exec(arguments[0],
             {.command = command, .input = true, .owner = arguments[1], .terminal = arguments[2]});
   return exec.run(signals);

@@ -21,7 +21,7 @@ namespace meseta::docker {
 
 namespace {
 
-constexpr Duration kFillingMax = minutes(10);
+constexpr Duration kFillTimeout = minutes(10);
 
 // Fills one data folder if it is empty. The files are first copied to a draft folder that no
 // container sees, because the Docker engine would follow symbolic links that a container has
@@ -82,12 +82,13 @@ Result<void> copy_by_engine(const ContainerPlan& plan, const std::string& reques
        {"Entrypoint", R"(["none"])"},
        {"Labels", labels == nullptr ? "{}" : compact(*labels)},
        {"HostConfig", json_object({{"NetworkMode", R"("none")"}, {"Mounts", "[" + mount + "]"}})}});
-  const auto made = engine.with({.timeout = kFillingMax, .cancel = engine.wait_limit().cancel})
-                        .ask("POST", "/containers/create?name=" + plan.docker.name, body);
-  TRY(made);
-  if (made->status == 404) return {};
-  if (!made->good()) return refuse(made->message());
-  const auto removed = engine.remove(made->value("Id"));
+  const auto created =
+      engine.with_wait_limit({.timeout = kFillTimeout, .cancel = engine.wait_limit().cancel})
+          .request("POST", "/containers/create?name=" + plan.docker.name, body);
+  TRY(created);
+  if (created->status == 404) return {};
+  if (!created->good()) return refuse(created->message());
+  const auto removed = engine.remove(created->value("Id"));
   TRY(removed);
   return removed->good() ? Result<void>() : refuse(removed->message());
 }

@@ -22,16 +22,16 @@ struct EngineCdi {
   std::vector<std::string> folders;
 
   [[nodiscard]] bool reads(const DevicePlan::Card& card) const {
-    const auto its = std::filesystem::path(card.file).parent_path();
+    const auto card_folder = std::filesystem::path(card.file).parent_path();
     return std::any_of(folders.begin(), folders.end(), [&](const std::string& folder) {
       std::error_code error;
-      return std::filesystem::equivalent(folder, its, error);
+      return std::filesystem::equivalent(folder, card_folder, error);
     });
   }
 };
 
 Result<EngineCdi> cdi_of(DockerEngine& engine) {
-  const auto answer = engine.ask("GET", "/info");
+  const auto answer = engine.request("GET", "/info");
   TRY(answer);
   if (!answer->good()) return refuse(answer->message());
   const auto info = parse_json(answer->body);
@@ -84,7 +84,7 @@ void add_device_edits(const DeviceEdits& edits, JsonValue& request) {
   for (const std::string& variable : edits.variables) force_variable(variable, request);
 }
 
-void ask_nvidia_driver(const DevicePlan& devices, JsonValue& request) {
+void add_nvidia_request(const DevicePlan& devices, JsonValue& request) {
   std::vector<std::string> ids;
   std::string list;
   for (const DevicePlan::Card& card : devices.cards) {
@@ -112,16 +112,17 @@ Result<void> add_cards(const DevicePlan& devices, DockerEngine& engine, JsonValu
         "DeviceRequests",
         json_object({{"Driver", json_quoted("cdi")}, {"DeviceIDs", json_array(cards, name)}}),
         request);
-  } else if (edits.others.empty() && edits.hooks.empty()) {
+  } else if (edits.engine_only_edits.empty() && edits.hooks.empty()) {
     add_device_edits(edits, request);
-  } else if (edits.others.empty() && !cdi->podman &&
+  } else if (edits.engine_only_edits.empty() && !cdi->podman &&
              cards.front().name.starts_with("nvidia.com/")) {
-    ask_nvidia_driver(devices, request);
+    add_nvidia_request(devices, request);
   } else {
-    return refuse(
-        "gpus: " +
-        (edits.others.empty() ? "hook " + edits.hooks.front().program : edits.others.front()) +
-        " cannot be applied; it needs an engine with CDI that reads " + cards.front().file);
+    return refuse("gpus: " +
+                  (edits.engine_only_edits.empty() ? "hook " + edits.hooks.front().program
+                                                   : edits.engine_only_edits.front()) +
+                  " cannot be applied; it needs an engine with CDI that reads " +
+                  cards.front().file);
   }
   for (const std::uint32_t group : edits.groups) {
     add_to_host("GroupAdd", json_quoted(std::to_string(group)), request);

@@ -36,7 +36,7 @@ struct HeldFolder : CoveredFolder {
   [[nodiscard]] bool may_replace_folder() const;
   // Copies the volume's files into the mount, and returns the host path at which they are
   // afterwards. The instance must have ended. The call can be repeated after an interruption.
-  [[nodiscard]] Result<std::string> copy_home() const;
+  [[nodiscard]] Result<std::string> copy_to_mount() const;
 };
 
 }  // namespace meseta::docker

@@ -37,7 +37,7 @@ Result<bool> load_image(const std::string& folder, const std::string& name, Dock
     const auto loaded =
         upload_archive(std::move(archive), static_cast<std::uint64_t>(about.st_size), engine);
     if (!loaded) return refuse("Docker cannot load " + path + ": " + loaded.error().message);
-    const auto known = engine.ask("GET", "/images/" + name + "/json");
+    const auto known = engine.request("GET", "/images/" + name + "/json");
     TRY(known);
     if (known->good()) return true;
   }

@@ -21,12 +21,12 @@ namespace meseta::docker {
 namespace {
 
 constexpr int kPullAttemptsMax = 4;
-constexpr Duration kTurnPause = milliseconds(50);
-constexpr int kTurnPausesMax = 100;
+constexpr Duration kPullLockPause = milliseconds(50);
+constexpr int kPullLockPausesMax = 100;
 
 // Phrases in an error message that indicate a transient error. Docker and Podman report the cause
 // of an error only as text.
-constexpr std::array kPassingWords{
+constexpr std::array kTransientPhrases{
     "toomanyrequests",   "Too Many Requests",     "HTTP 429",
     "HTTP 408",          "Request Timeout",       "Bad Gateway",
     "Gateway Time",      "Internal Server Error", " EOF",
@@ -35,28 +35,30 @@ constexpr std::array kPassingWords{
     "handshake timeout", "stream error",          "server misbehaving",
     "Temporary failure", "too many requests"};
 
-constexpr std::array kDenialWords{"no basic auth credentials",
-                                  "authorization failed",
-                                  "authentication required",
-                                  "unauthorized",
-                                  "401 Unauthorized",
-                                  "403 Forbidden",
-                                  "access denied",
-                                  "denied: ",
-                                  ": denied"};
+constexpr std::array kDenialPhrases{"no basic auth credentials",
+                                    "authorization failed",
+                                    "authentication required",
+                                    "unauthorized",
+                                    "401 Unauthorized",
+                                    "403 Forbidden",
+                                    "access denied",
+                                    "denied: ",
+                                    ": denied"};
 
-struct PullEnd {
-  std::string error;      // The Docker engine's error message, or empty if the pull succeeded.
-  bool repeated = false;  // True if the Docker engine has already retried by itself.
+struct PullOutcome {
+  std::string error;  // The Docker engine's error message, or empty if the pull succeeded.
+  bool engine_retried = false;  // True if the Docker engine has already retried by itself.
 
-  [[nodiscard]] bool is_passing() const {
-    const auto said = [&](const char* words) { return error.find(words) != std::string::npos; };
-    return !repeated && std::any_of(kPassingWords.begin(), kPassingWords.end(), said);
+  [[nodiscard]] bool is_transient() const {
+    const auto mentions = [&](const char* words) { return error.find(words) != std::string::npos; };
+    return !engine_retried &&
+           std::any_of(kTransientPhrases.begin(), kTransientPhrases.end(), mentions);
   }
   [[nodiscard]] bool is_denial() const {
-    const auto said = [&](const char* words) { return error.find(words) != std::string::npos; };
+    const auto mentions = [&](const char* words) { return error.find(words) != std::string::npos; };
     return error.find("permission denied") == std::string::npos &&
-           (error == "denied" || std::any_of(kDenialWords.begin(), kDenialWords.end(), said));
+           (error == "denied" ||
+            std::any_of(kDenialPhrases.begin(), kDenialPhrases.end(), mentions));
   }
 };
 
@@ -70,8 +72,8 @@ Result<void> pause_pull(Duration span, const DockerEngine& engine) {
 // holds the lock for that image until it is closed. After a long wait, no lock is kept and an empty
 // descriptor is returned. Otherwise, if the registry is down, the timeouts of all waiting pulls
 // would add up.
-Result<Descriptor> await_turn(const ContainerPlan::Docker& docker, const std::string& image,
-                              bool forced, const DockerEngine& engine) {
+Result<Descriptor> lock_image_pull(const ContainerPlan::Docker& docker, const std::string& image,
+                                   bool forced, const DockerEngine& engine) {
   // The lock file is in the agent's work folder, three levels above the TaskFolder.
   const std::string path =
       docker.record.substr(0, docker.record.rfind('/')) + "/../../../pulls.lock";
@@ -85,55 +87,55 @@ Result<Descriptor> await_turn(const ContainerPlan::Docker& docker, const std::st
   while (fcntl(file.get(), F_OFD_SETLK, &range) != 0 && errno == EAGAIN) {
     // A forced pull contacts the registry anyway, so it stops waiting. By now the engine has the
     // manifest, and only needs to compare its digest.
-    if (++pauses > kTurnPausesMax && forced) break;
-    TRY(pause_pull(kTurnPause, engine));
+    if (++pauses > kPullLockPausesMax && forced) break;
+    TRY(pause_pull(kPullLockPause, engine));
   }
-  return pauses > kTurnPausesMax ? Descriptor() : std::move(file);
+  return pauses > kPullLockPausesMax ? Descriptor() : std::move(file);
 }
 
-// Makes one attempt to pull an image. A failed pull is reported in the PullEnd, and an error is
+// Makes one attempt to pull an image. A failed pull is reported in the PullOutcome, and an error is
 // returned only if the Docker engine does not answer. The engine stops a pull when the connection
 // is closed.
-Result<PullEnd> pull_once(const std::string& target, const std::string& login,
-                          DockerEngine& engine) {
+Result<PullOutcome> pull_once(const std::string& target, const std::string& login,
+                              DockerEngine& engine) {
   auto call = engine.begin("POST", target, "", login);
   TRY(call);
   JsonLines progress;
-  PullEnd end;
+  PullOutcome end;
   while (!call->done()) {
     // A pull can wait a long time for other pulls, so it has no timeout as long as the engine
     // answers a ping.
     while (!engine.wait_limit().await(call->descriptor(), call->events())) {
-      TRY(engine.ask("GET", "/_ping"));
+      TRY(engine.request("GET", "/_ping"));
     }
     TRY(engine.advance(*call));
     // With an error status, the body is one error message, which is read after the loop.
     if (call->status() != 200) continue;
     for (const JsonValue& line : progress.read(call->take())) {
-      end.repeated = end.repeated || value_at(line, "status").starts_with("Retrying");
+      end.engine_retried = end.engine_retried || value_at(line, "status").starts_with("Retrying");
       end.error = value_at(line, "errorDetail.message");
       if (end.error.empty()) end.error = value_at(line, "error");
       if (!end.error.empty()) return end;
     }
   }
   if (call->status() / 100 == 2) return end;
-  return engine.finish(*call).map([](const auto& answer) { return PullEnd{answer.message()}; });
+  return engine.finish(*call).map([](const auto& answer) { return PullOutcome{answer.message()}; });
 }
 
-Result<PullEnd> pull_with_retries(const std::string& target, const std::string& login,
-                                  DockerEngine& engine) {
+Result<PullOutcome> pull_with_retries(const std::string& target, const std::string& login,
+                                      DockerEngine& engine) {
   for (int attempts = 1;; ++attempts) {
     auto end = pull_once(target, login, engine);
-    if (!end || !end->is_passing() || attempts == kPullAttemptsMax) return end;
+    if (!end || !end->is_transient() || attempts == kPullAttemptsMax) return end;
     TRY(pause_pull(milliseconds(250 << attempts), engine));
   }
 }
 
 // Returns true if the login for `image` would be sent to a registry mirror. The Docker engine sends
 // the login for Docker Hub to each of its mirrors too.
-Result<bool> would_tell_mirror(const ImageReference& image, DockerEngine& engine) {
+Result<bool> would_leak_to_mirror(const ImageReference& image, DockerEngine& engine) {
   if (image.registry != kDockerHub) return false;
-  const auto info = engine.ask("GET", "/info");
+  const auto info = engine.request("GET", "/info");
   TRY(info);
   const auto json = parse_json(info->body);
   if (!info->good() || !json) return refuse("the Docker engine does not report its mirrors");
@@ -145,21 +147,21 @@ Result<bool> would_tell_mirror(const ImageReference& image, DockerEngine& engine
 // Asks the registry whether `login` may pull a private image to which this framework has no access
 // yet. This is needed because Docker answers a pull by digest from its local images without asking
 // the registry. Podman always asks the registry, and does not support this request.
-Result<PullEnd> confirm_access(const std::string& name, const std::string& login,
-                               const PrivateImages& records, DockerEngine& engine) {
-  if (!records.any()) return PullEnd();
+Result<PullOutcome> confirm_access(const std::string& name, const std::string& login,
+                                   const PrivateImages& records, DockerEngine& engine) {
+  if (!records.has_private_pulls()) return PullOutcome();
   const auto access = records.access();
   TRY(access);
-  if (*access != PrivateImages::Access::Closed) return PullEnd();
-  const auto version = engine.ask("GET", "/version");
+  if (*access != PrivateImages::Access::Denied) return PullOutcome();
+  const auto version = engine.request("GET", "/version");
   TRY(version);
-  if (version->body.find("Podman Engine") != std::string::npos) return PullEnd();
+  if (version->body.find("Podman Engine") != std::string::npos) return PullOutcome();
   auto call = engine.begin("GET", "/distribution/" + name + "/json", "", login);
   TRY(call);
   const auto answer = engine.finish(*call);
   TRY(answer);
-  if (answer->good()) return PullEnd();
-  return PullEnd{"the registry does not provide the image: " + answer->message()};
+  if (answer->good()) return PullOutcome();
+  return PullOutcome{"the registry does not provide the image: " + answer->message()};
 }
 
 struct PullLogin {
@@ -174,7 +176,7 @@ struct PullLogin {
 Result<PullLogin> login_for_engine(RegistryLogin login, const ImageReference& image,
                                    ContainerPlan plan, const init::Ids& owner,
                                    DockerEngine& engine) {
-  const auto is_withheld = login.is_private ? would_tell_mirror(image, engine) : false;
+  const auto is_withheld = login.is_private ? would_leak_to_mirror(image, engine) : false;
   TRY(is_withheld);
   if (!*is_withheld) return PullLogin{std::move(login)};
   plan.secrets.clear();
@@ -186,8 +188,8 @@ Result<PullLogin> login_for_engine(RegistryLogin login, const ImageReference& im
 // Pulls the image from its registry, and records which frameworks may use it. If the pull fails,
 // `notes` is appended to the engine's error message.
 ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& image,
-                                 const PullLogin& chosen, const PullWish& wish, std::string notes,
-                                 PrivateImages& records, DockerEngine& engine) {
+                                 const PullLogin& chosen, const PullOptions& wish,
+                                 std::string notes, PrivateImages& records, DockerEngine& engine) {
   const auto& [login, is_withheld] = chosen;
   if (is_withheld) {
     notes +=
@@ -201,10 +203,10 @@ ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& 
   const bool is_unproven = pulled->error.empty() && !image.digest.empty();
   // The engine may have answered a pull by digest from its cache. Such an answer must not give all
   // frameworks access to an image that only this framework may use.
-  if (is_unproven && !login.is_private && records.any()) {
+  if (is_unproven && !login.is_private && records.has_private_pulls()) {
     const auto access = records.access();
     TRY(access);
-    if (*access == PrivateImages::Access::Open) return {};
+    if (*access == PrivateImages::Access::Allowed) return {};
   }
   const auto end = is_unproven ? confirm_access(name, header, records, engine) : pulled;
   TRY(end);
@@ -227,14 +229,14 @@ PulledImages pulled_images_of(const ContainerPlan::Docker& container, DockerEngi
   return {container.record.substr(0, container.record.rfind('/')) + "/../../..", engine};
 }
 
-ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const init::Ids& owner,
+ErrorOr<void> pull_image(const ContainerPlan& plan, const PullOptions& wish, const init::Ids& owner,
                          DockerEngine& engine, Descriptor& hold) {
   const std::string& name = plan.docker.image;
   const auto image = parse_image_reference(name, kDockerHub);
   TRY(image);
   const auto login = login_for(image->registry, plan, owner, engine.wait_limit());
   TRY(login);
-  const auto turn = await_turn(plan.docker, to_string(*image), wish.forced, engine);
+  const auto turn = lock_image_pull(plan.docker, to_string(*image), wish.forced, engine);
   TRY(turn);
   PrivateImages records(plan.docker, engine);
   std::string not_loaded;
@@ -242,7 +244,7 @@ ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const 
   if (!wish.forced && wish.platform.empty()) {
     const auto access = records.access();
     TRY(access);
-    if (*access == PrivateImages::Access::Open) return {};
+    if (*access == PrivateImages::Access::Allowed) return {};
     const auto is_loaded = load_image(wish.folder, name, engine);
     if (is_loaded.value_or(false)) {
       TRY(records.note_pulled());

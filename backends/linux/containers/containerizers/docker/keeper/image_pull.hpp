@@ -15,7 +15,7 @@
 
 namespace meseta::docker {
 
-struct PullWish {
+struct PullOptions {
   bool forced = false;  // If true, the image is pulled even if the Docker engine already has it.
   // The query parameter `&platform=...`, or empty to use the engine's own platform.
   std::string platform;
@@ -37,7 +37,7 @@ struct PullWish {
 // Pulls the container's image, and blocks until the Docker engine has it or the requests to the
 // engine are cancelled. The error has the kind Denied if the registry requires another login. As
 // long as the caller keeps `hold` open, no other pull removes the image to free disk space.
-[[nodiscard]] ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish,
+[[nodiscard]] ErrorOr<void> pull_image(const ContainerPlan& plan, const PullOptions& wish,
                                        const init::Ids& owner, DockerEngine& engine,
                                        Descriptor& hold);
 

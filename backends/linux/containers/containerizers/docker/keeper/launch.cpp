@@ -49,7 +49,7 @@ constexpr std::size_t kInspectionBytesMax = 256U << 10U;
 // How long to wait for the answer to a request that a stop signal has cancelled. The agent waits a
 // little longer before it kills this process.
 constexpr Duration kAnswerAfterSignal = seconds(2);
-constexpr const char* kEnded = "killed before the program ran";
+constexpr const char* kKilledBeforeStart = "killed before the program ran";
 
 // Returns the container's IP address in its first network, or an empty string if it uses the host's
 // address.
@@ -129,7 +129,7 @@ bool drops_capabilities(const DockerEngine::Answer& state) {
 
 // Prepares the container's persistent volumes for `user`. Returns an error if a Docker parameter
 // mounts a path inside a persistent volume, which only the sources in `container.volumes` may do.
-Result<void> prepare_volumes(const ContainerPlan& plan, const Orders& orders,
+Result<void> prepare_volumes(const ContainerPlan& plan, const KeeperArguments& orders,
                              const init::Ids& user) {
   for (const PlannedVolume& volume : plan.volumes) {
     for (const std::string& path : orders.all(keeper_protocol::kFolder)) {
@@ -182,8 +182,8 @@ tl::unexpected<Refusal> failure_of(const Result<DockerEngine::Answer>& answer) {
 
 }  // namespace
 
-Result<void> take_step(const char* step, const std::function<Result<void>()>& work,
-                       std::string& report) {
+Result<void> run_timed_step(const char* step, const std::function<Result<void>()>& work,
+                            std::string& report) {
   const auto begun = std::chrono::steady_clock::now();
   auto done = work();
   const auto took = std::chrono::duration_cast<std::chrono::microseconds>(
@@ -197,42 +197,42 @@ Result<void> take_step(const char* step, const std::function<Result<void>()>& wo
   return done;
 }
 
-Result<void> Launch::take(const char* step, Result<void> (Launch::*work)()) {
+Result<void> Launch::run_step(const char* step, Result<void> (Launch::*work)()) {
   const auto unless_ended = [&]() -> Result<void> {
     auto done = (this->*work)();
-    ended_ = ended_ || (!done && engine_.wait_limit().cancelled());
-    if (ended_) return refuse(kEnded);
+    stopped_ = stopped_ || (!done && engine_.wait_limit().cancelled());
+    if (stopped_) return refuse(kKilledBeforeStart);
     return done;
   };
-  return take_step(step, unless_ended, report_);
+  return run_timed_step(step, unless_ended, report_);
 }
 
 Result<Launched> Launch::run() {
-  const auto taken = take_steps();
+  const auto taken = run_steps();
   if (denied_) report_ += std::string(init_protocol::kDenied) + " 0\n";
   TRY(taken);
   return std::move(container_);
 }
 
-Result<void> Launch::take_steps() {
-  TRY(take("fetch", &Launch::fetch));
+Result<void> Launch::run_steps() {
+  TRY(run_step("fetch", &Launch::fetch));
   if (always_pulls() || lacks_access()) {
-    TRY(take("pull", &Launch::pull));
+    TRY(run_step("pull", &Launch::pull));
   }
   const std::size_t before = report_.size();
-  TRY(take("mount", &Launch::create));
-  if (missing_) {
+  TRY(run_step("mount", &Launch::create));
+  if (image_missing_) {
     report_.resize(before);
-    TRY(take("pull", &Launch::pull));
-    TRY(take("mount", &Launch::create));
+    TRY(run_step("pull", &Launch::pull));
+    TRY(run_step("mount", &Launch::create));
   }
   image_hold_ = Descriptor();
-  return take("run", &Launch::start);
+  return run_step("run", &Launch::start);
 }
 
 // Fetches the task's files. The fetcher runs on the host, as the task's user.
 Result<void> Launch::fetch() {
-  if (plan_.fetch.empty()) return {};
+  if (plan_.fetch_command.empty()) return {};
   const init::Fetcher program;
   const pid_t fetcher = fork();
   if (fetcher < 0) return refuse("too many processes");
@@ -244,7 +244,7 @@ Result<void> Launch::fetch() {
   while (waitpid(fetcher, &status, WNOHANG) == 0) {
     const int signal = sigwaitinfo(&signals_, nullptr);
     if (signal != SIGTERM && signal != SIGQUIT) continue;
-    ended_ = true;
+    stopped_ = true;
     kill(fetcher, SIGKILL);
   }
   if (status != 0) return refuse(program.failure(status));
@@ -269,11 +269,11 @@ Result<void> Launch::pull() {
 // missing image, because another framework's private pull can add that image at any moment.
 bool Launch::lacks_access() const {
   const PrivateImages images(plan_.docker, engine_);
-  if (!images.any()) return false;
-  const auto access = images.access().value_or(PrivateImages::Access::Closed);
+  if (!images.has_private_pulls()) return false;
+  const auto access = images.access().value_or(PrivateImages::Access::Denied);
   if (access == PrivateImages::Access::Missing)
     return orders_.last(keeper_protocol::kPull) != "never";
-  return access == PrivateImages::Access::Closed;
+  return access == PrivateImages::Access::Denied;
 }
 
 bool Launch::always_pulls() const {
@@ -286,10 +286,10 @@ bool Launch::always_pulls() const {
 // after the request.
 Result<DockerEngine::Answer> Launch::complete(HttpCall& call) {
   // The request has not been sent yet.
-  if (engine_.wait_limit().cancelled()) return refuse(kEnded);
+  if (engine_.wait_limit().cancelled()) return refuse(kKilledBeforeStart);
   auto answer = engine_.finish(call);
   if (!answer && engine_.wait_limit().cancelled()) {
-    static_cast<void>(engine_.with({.timeout = kAnswerAfterSignal}).finish(call));
+    static_cast<void>(engine_.with_wait_limit({.timeout = kAnswerAfterSignal}).finish(call));
   }
   return answer;
 }
@@ -302,7 +302,7 @@ std::string Launch::platform_query() const {
 Result<void> Launch::prepare() {
   if (plan_.docker.request.empty()) return refuse(orders_.last(keeper_protocol::kRefusal));
   for (const std::string& need : orders_.all(keeper_protocol::kVersion)) {
-    const auto known = engine_.need_version(std::atoi(need.c_str()));
+    const auto known = engine_.require_version(std::atoi(need.c_str()));
     if (known) continue;
     return refuse("parameter '" + need.substr(need.find(' ') + 1) + "': " + known.error().message);
   }
@@ -335,38 +335,38 @@ Result<void> Launch::create() {
   auto call =
       engine_.begin("POST", "/containers/create?name=" + docker.name + platform_query(), *request);
   TRY(call);
-  const auto made = complete(*call);
-  created_ = !made || made->good();
+  const auto answer = complete(*call);
+  created_ = !answer || answer->good();
   // The first attempt to create the container also shows whether the engine has the image.
-  const std::string why = made && made->status == 404 ? made->message() : "";
+  const std::string why = answer && answer->status == 404 ? answer->message() : "";
   const bool missing = why.find("o such image") != std::string::npos ||
                        why.find("specified platform") != std::string::npos;
   const bool pulls = orders_.last(keeper_protocol::kPull) != "never";
-  if (missing && pulls && !std::exchange(missing_, true)) return {};
-  if (!made || !made->good()) return failure_of(made);
+  if (missing && pulls && !std::exchange(image_missing_, true)) return {};
+  if (!answer || !answer->good()) return failure_of(answer);
   const auto is_removed = uncover_data();
   TRY(is_removed);
   if (*is_removed) return create();
-  container_.id = made->value("Id");
+  container_.id = answer->value("Id");
   // The file is not synced, because the container would not survive a crash of the machine anyway.
   std::ofstream(docker.record + keeper_protocol::kIdFile) << container_.id;
   // Reserve disk space for the files that are written later, because the container may fill the
   // disk right after its start.
   for (const char* const file : {"", keeper_protocol::kOomFile}) {
-    std::ofstream(docker.record + file + init_protocol::kDraft) << ' ';
+    std::ofstream(docker.record + file + init_protocol::kDraftSuffix) << ' ';
   }
-  show_warnings(*made);
+  show_warnings(*answer);
   TRY(join_networks());
-  return admit_user();
+  return grant_user_access();
 }
 
 // Returns true if a volume that the image declares covers a service's data. The container is then
 // removed, and the request is corrected for a second attempt. This is checked after the container
 // was created, because only then are the image's volumes known for certain.
 Result<bool> Launch::uncover_data() {
-  const std::vector<std::string> targets = orders_.all(keeper_protocol::kLastingMount);
+  const std::vector<std::string> targets = orders_.all(keeper_protocol::kPersistentMount);
   if (targets.empty() || !image_volumes_.empty()) return false;
-  const auto state = engine_.ask("GET", "/containers/" + plan_.docker.name + "/json");
+  const auto state = engine_.request("GET", "/containers/" + plan_.docker.name + "/json");
   if (!state || !state->good()) return failure_of(state);
   TRY(image_volumes_.find(state->body, request_, targets, plan_, engine_));
   if (image_volumes_.empty()) return false;
@@ -383,9 +383,10 @@ Result<bool> Launch::uncover_data() {
 Result<void> Launch::join_networks() {
   for (const std::string& network : orders_.all(keeper_protocol::kNetwork)) {
     const std::size_t space = network.find(' ');
-    const auto joined = engine_.ask("POST", "/networks/" + network.substr(0, space) + "/connect",
-                                    json_object({{"Container", json_quoted(container_.id)},
-                                                 {"EndpointConfig", network.substr(space + 1)}}));
+    const auto joined =
+        engine_.request("POST", "/networks/" + network.substr(0, space) + "/connect",
+                        json_object({{"Container", json_quoted(container_.id)},
+                                     {"EndpointConfig", network.substr(space + 1)}}));
     if (!joined || !joined->good()) return failure_of(joined);
   }
   return {};
@@ -393,8 +394,8 @@ Result<void> Launch::join_networks() {
 
 // Gives the container's user access to the sandbox and the volumes. That user can come from the
 // image, so it is read from the created container.
-Result<void> Launch::admit_user() {
-  const auto state = engine_.ask("GET", "/containers/" + plan_.docker.name + "/json");
+Result<void> Launch::grant_user_access() {
+  const auto state = engine_.request("GET", "/containers/" + plan_.docker.name + "/json");
   if (!state || !state->good()) return failure_of(state);
   pulled_images_of(plan_.docker, engine_).note_used(state->value("Image"));
   const auto user = find_user(state->value("Config.User"), container_.id, engine_);
@@ -407,7 +408,7 @@ Result<void> Launch::admit_user() {
   }
   TRY(prepare_volumes(plan_, orders_, *user));
   if (user->uid == 0 && !drops_capabilities(*state)) return {};
-  auto opened = open_sandbox_to(*user, owner_.uid);
+  auto opened = grant_sandbox_access(*user, owner_.uid);
   if (opened || geteuid() == 0) return opened;
   // This is only a warning, because not all file systems support ACLs, and not all tasks need
   // access to the sandbox.
@@ -435,7 +436,7 @@ Result<void> Launch::start() {
 // Reads the pid and the address of the started container, and records them in the file `docker`.
 // Without them, the container can be neither watched nor checked.
 Result<void> Launch::inspect() {
-  const auto state = engine_.ask("GET", "/containers/" + container_.id + "/json");
+  const auto state = engine_.request("GET", "/containers/" + container_.id + "/json");
   if (!state || !state->good()) return failure_of(state);
   container_.pid = std::atoi(state->value("State.Pid").c_str());
   TRY(image_volumes_.check(container_.pid));

@@ -23,8 +23,8 @@
 namespace meseta::docker {
 
 // Runs `work`, and appends a line with the name `step`, the duration and any error to `report`.
-Result<void> take_step(const char* step, const std::function<Result<void>()>& work,
-                       std::string& report);
+Result<void> run_timed_step(const char* step, const std::function<Result<void>()>& work,
+                            std::string& report);
 
 struct Launched {
   std::string id;  // The container's id in Docker.
@@ -40,8 +40,8 @@ class Launch {
  public:
   // `signals` contains SIGCHLD and the signals that ask the container to stop. All of them must be
   // blocked. A signal that asks the container to stop also cancels the requests of `engine`.
-  Launch(const ContainerPlan& plan, Orders orders, const init::Ids& owner, const sigset_t& signals,
-         DockerEngine& engine)
+  Launch(const ContainerPlan& plan, KeeperArguments orders, const init::Ids& owner,
+         const sigset_t& signals, DockerEngine& engine)
       : plan_(plan), orders_(orders), owner_(owner), signals_(signals), engine_(engine) {}
 
   // Runs all steps. Returns the started container, or the reason why its program did not start.
@@ -49,20 +49,20 @@ class Launch {
   // Returns the lines for the steps that were taken, in the format of the agent's report pipe.
   [[nodiscard]] const std::string& report() const { return report_; }
   // Returns true if a signal asked the container to stop before its program had started.
-  [[nodiscard]] bool ended() const { return ended_; }
+  [[nodiscard]] bool was_stopped() const { return stopped_; }
   // Returns true if the container may exist in the Docker engine.
   [[nodiscard]] bool created() const { return created_; }
 
  private:
-  Result<void> take(const char* step, Result<void> (Launch::*work)());
-  Result<void> take_steps();
+  Result<void> run_step(const char* step, Result<void> (Launch::*work)());
+  Result<void> run_steps();
   Result<void> fetch();
   Result<void> pull();
   Result<void> prepare();
   Result<void> create();
   Result<bool> uncover_data();
   Result<void> join_networks();
-  Result<void> admit_user();
+  Result<void> grant_user_access();
   Result<void> start();
   Result<void> inspect();
   Result<DockerEngine::Answer> complete(HttpCall& call);
@@ -72,7 +72,7 @@ class Launch {
   [[nodiscard]] std::string platform_query() const;
 
   const ContainerPlan& plan_;
-  Orders orders_;
+  KeeperArguments orders_;
   const init::Ids& owner_;
   const sigset_t& signals_;
   DockerEngine& engine_;
@@ -80,11 +80,11 @@ class Launch {
   // parameters name.
   std::string request_;
   std::string report_;
-  bool ended_ = false;
+  bool stopped_ = false;
   bool created_ = false;
   bool denied_ = false;  // True if the registry has refused the pull because a login is required.
   // True if the first attempt to create the container showed that the engine lacks the image.
-  bool missing_ = false;
+  bool image_missing_ = false;
   // Protects a pulled image from removal until the container has been created.
   Descriptor image_hold_;
   ImageVolumes image_volumes_;

@@ -13,7 +13,7 @@ Result<std::string> with_log_limit(const std::string& request, DockerEngine& eng
       member_of(member_of(*body, "HostConfig", Kind::Object), "LogConfig", Kind::Object);
   std::string driver = value_at(log, "Type");
   if (driver.empty()) {
-    const auto info = engine.ask("GET", "/info");
+    const auto info = engine.request("GET", "/info");
     TRY(info);
     driver = info->value("LoggingDriver");
   }

@@ -38,10 +38,10 @@ namespace protocol = init_protocol;
 
 // The timeout for the requests after the container has ended. It is short because the task's final
 // status update waits for them. If the removal fails, the agent retries it.
-constexpr Duration kLastRequests = seconds(10);
+constexpr Duration kCleanupTimeout = seconds(10);
 
 void note_oom(DockerEngine engine, const ContainerPlan::Docker& container) {
-  const auto state = engine.ask("GET", "/containers/" + container.name + "/json");
+  const auto state = engine.request("GET", "/containers/" + container.name + "/json");
   if (!state || state->value("State.OOMKilled") != "true") return;
   static_cast<void>(init::write_file(container.record + keeper_protocol::kOomFile,
                                      state->value("HostConfig.Memory")));
@@ -57,13 +57,13 @@ bool destroy(DockerEngine engine, const ContainerPlan::Docker& container) {
     return refuse(answer->message());
   };
   std::string report;
-  const bool gone = take_step("destroy", remove, report).has_value();
+  const bool gone = run_timed_step("destroy", remove, report).has_value();
   std::ofstream(container.record + keeper_protocol::kDestroyFile) << report;
   return gone;
 }
 
 // Returns the text for the `status` file, or nullopt if it is not known how the container ended.
-std::optional<std::string> status_of(const Watch::End& end) {
+std::optional<std::string> status_of(const ContainerSupervisor::End& end) {
   if (!end.code && !end.killed) return std::nullopt;
   const std::string how = end.code ? init::status_text(protocol::kExited, std::to_string(*end.code))
                                    : init::end_text(SIGKILL);
@@ -72,31 +72,32 @@ std::optional<std::string> status_of(const Watch::End& end) {
 
 // Launches the container, supervises it until it has ended, and removes it. Returns false if no
 // `status` file was written.
-bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) {
+bool supervise(const ContainerPlan& plan, char** arguments, const sigset_t& signals) {
   const std::string folder = arguments[1];
   sigset_t ends = signals;
   sigdelset(&ends, SIGCHLD);
   const Descriptor asked(signalfd(-1, &ends, SFD_CLOEXEC));
   const Duration timeout = milliseconds(std::atoll(arguments[5]));
-  const WaitLimit brief{.timeout = std::min(timeout, kLastRequests)};
+  const WaitLimit brief{.timeout = std::min(timeout, kCleanupTimeout)};
   DockerEngine engine(plan.docker.socket, {.timeout = timeout, .cancel = asked.get()});
   const init::Ids owner = init::parse_ids(arguments[2]);
   const init::Output output(arguments[4]);
   init::OutputWriters writers = output.writers();
   writers.errors.note_time();  // For the fetcher and for warnings.
-  Launch launch(plan, Orders(arguments + 6), owner, signals, engine);
+  Launch launch(plan, KeeperArguments(arguments + 6), owner, signals, engine);
   auto launched = launch.run();
   init::report(launch.report() + (launched ? protocol::kStarted : ""));
   close(protocol::kReportPipe);
-  Watch::End end{.killed = launch.ended()};
+  ContainerSupervisor::End end{.killed = launch.was_stopped()};
   std::optional<std::string> status;
   const bool ran = launched.has_value();
   if (ran) {
-    end = Watch(engine, *std::move(launched), writers)
+    end = ContainerSupervisor(engine, *std::move(launched), writers)
               .run(signals, init::AgentWatch(arguments[3]), output);
     if (end.code == 0 && !end.killed &&
-        !Orders(arguments + 6).last(keeper_protocol::kTellsStops).empty())
-      end.killed = may_have_been_stopped(engine.with(brief), plan.docker.name, end.engine_was_away);
+        !KeeperArguments(arguments + 6).last(keeper_protocol::kDetectsStops).empty())
+      end.killed = may_have_been_stopped(engine.with_wait_limit(brief), plan.docker.name,
+                                         end.engine_was_lost);
   } else if (!end.killed) {
     status = init::status_text(protocol::kUnlaunchable, launched.error().message);
   }
@@ -106,14 +107,15 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
   if (!end.code) kill_processes(folder);
   // An OOM kill is recorded only if the container failed. A container that succeeded did not need
   // the process that the kernel has killed.
-  if (end.code.value_or(0) != 0 && !end.killed) note_oom(engine.with(brief), plan.docker);
+  if (end.code.value_or(0) != 0 && !end.killed)
+    note_oom(engine.with_wait_limit(brief), plan.docker);
   remove_secret_files(plan.secrets);
   // Write the status before removing the container, because after a kill the agent does not wait
   // long for this process.
   const bool written = status && init::write_file(folder + protocol::kStatusFile, *status);
-  if (launch.created() && destroy(engine.with(brief), plan.docker) && ran) {
+  if (launch.created() && destroy(engine.with_wait_limit(brief), plan.docker) && ran) {
     const auto returned =
-        return_sandbox(plan.docker, arguments[0], engine.with({.timeout = timeout}));
+        reclaim_sandbox(plan.docker, arguments[0], engine.with_wait_limit({.timeout = timeout}));
     if (!returned) {
       std::fprintf(stderr, "WARNING: cannot return the sandbox to the agent: %s\n",
                    returned.error().message.c_str());
@@ -124,7 +126,7 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
 
 int main(char** arguments) {
   sigset_t signals;
-  if (!init::begin_duty(arguments[3], init::Output(arguments[4]).has_times(), signals)) return 1;
+  if (!init::set_up_init(arguments[3], init::Output(arguments[4]).has_times(), signals)) return 1;
   const std::string folder = arguments[1];
   const auto end = [&](const std::string& status) {
     return init::write_file(folder + protocol::kStatusFile, status) ? 0 : 1;
@@ -138,7 +140,7 @@ int main(char** arguments) {
     return end(init::status_text(protocol::kUnlaunchable,
                                  folder + protocol::kPidFile + ": " + strerror(errno)));
   }
-  return keep(*plan, arguments, signals) ? 0 : 1;
+  return supervise(*plan, arguments, signals) ? 0 : 1;
 }
 
 }  // namespace
@@ -146,8 +148,8 @@ int main(char** arguments) {
 
 int main(int argc, char** argv) {
   namespace protocol = meseta::init_protocol;
-  if (argc == 2 && std::string_view(argv[1]) == meseta::docker::kReturnFolders) {
-    return meseta::docker::return_folders();
+  if (argc == 2 && std::string_view(argv[1]) == meseta::docker::kReclaimFolders) {
+    return meseta::docker::reclaim_folders();
   }
   if (argc == 4 && std::string_view(argv[1]) == meseta::keeper_protocol::kRescue)
     return meseta::docker::rescue_volumes(argv[2], argv[3]);

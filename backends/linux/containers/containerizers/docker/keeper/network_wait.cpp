@@ -31,7 +31,7 @@ std::vector<JsonValue> words_in(const JsonValue* settings, const char* name) {
 Result<std::string> with_network_wait(const std::string& request, DockerEngine& engine) {
   auto body = parse_json(request);
   TRY(body);
-  const auto answer = engine.ask("GET", "/images/" + value_at(*body, "Image") + "/json");
+  const auto answer = engine.request("GET", "/images/" + value_at(*body, "Image") + "/json");
   TRY(answer);
   if (!answer->good() && answer->status != 404) return refuse(answer->message());
   const auto image = parse_json(answer->body);

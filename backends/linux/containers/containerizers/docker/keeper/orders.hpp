@@ -8,10 +8,10 @@
 
 namespace meseta::docker {
 
-class Orders {
+class KeeperArguments {
  public:
   // `arguments` must end with a null pointer.
-  explicit Orders(char** arguments) : arguments_(arguments) {}
+  explicit KeeperArguments(char** arguments) : arguments_(arguments) {}
 
   [[nodiscard]] std::vector<std::string> all(const std::string& name) const {
     std::vector<std::string> values;

@@ -34,7 +34,7 @@ std::optional<std::vector<JsonValue>> events_of_end(DockerEngine& engine,
                                                     const std::string& container) {
   const std::string filters = json_object(
       {{"container", json_array({json_quoted(container)})}, {"event", R"(["kill","stop","die"])"}});
-  const auto answer = engine.ask(
+  const auto answer = engine.request(
       "GET", "/events?since=1&until=" + engine_time() + "&filters=" + percent_encoded(filters, ""));
   if (!answer || !answer->good()) return std::nullopt;
   return JsonLines().read(answer->body + "\n");
@@ -62,7 +62,7 @@ bool may_have_been_stopped(DockerEngine engine, const std::string& container,
   }
   // The events gave no answer, so assume that a shutdown of the engine stopped the container. The
   // exceptions are Podman, and Docker with live-restore, whose containers survive a shutdown.
-  const auto about = engine.ask("GET", "/info");
+  const auto about = engine.request("GET", "/info");
   return !about ||
          (about->value("LiveRestoreEnabled") != "true" && about->value("BuildahVersion").empty());
 }

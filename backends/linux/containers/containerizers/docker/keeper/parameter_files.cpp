@@ -76,7 +76,7 @@ void prepend_own_variables(JsonValue& request) {
 
 }  // namespace
 
-Result<std::string> with_parameter_files(const std::string& request, const Orders& orders,
+Result<std::string> with_parameter_files(const std::string& request, const KeeperArguments& orders,
                                          const TaskUser& user) {
   // The files are limited in size because the engine repeats their contents in the container's
   // state, and that JSON must stay small enough to parse.

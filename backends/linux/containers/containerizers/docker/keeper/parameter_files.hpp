@@ -17,6 +17,7 @@ namespace meseta::docker {
 // Variables and labels that the request already has take precedence over the files. An error never
 // quotes the content of a file.
 [[nodiscard]] Result<std::string> with_parameter_files(const std::string& request,
-                                                       const Orders& orders, const TaskUser& user);
+                                                       const KeeperArguments& orders,
+                                                       const TaskUser& user);
 
 }  // namespace meseta::docker

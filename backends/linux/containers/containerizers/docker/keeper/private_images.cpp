@@ -66,10 +66,10 @@ PrivateImages::PrivateImages(const ContainerPlan::Docker& container, DockerEngin
   folder_ = framework.parent_path().parent_path() / "private-images";
 }
 
-bool PrivateImages::any() const { return has_entry(folder_); }
+bool PrivateImages::has_private_pulls() const { return has_entry(folder_); }
 
 Result<PrivateImages::Inspected> PrivateImages::inspect() const {
-  const auto answer = engine_.ask("GET", "/images/" + name_ + "/json");
+  const auto answer = engine_.request("GET", "/images/" + name_ + "/json");
   TRY(answer);
   const auto json = parse_json(answer->body);
   if (!answer->good() || !json) return Inspected();
@@ -109,16 +109,17 @@ Result<PrivateImages::Access> PrivateImages::access() const {
   const std::string grants = folder_ + "/" + image->id + "/";
   const bool is_open = !is_restricted(*image) || has_entry(grants + framework_) ||
                        has_entry(grants + kAllFrameworks);
-  return is_open ? Access::Open : Access::Closed;
+  return is_open ? Access::Allowed : Access::Denied;
 }
 
 Result<void> PrivateImages::begin_private_pull(const ImageReference& image) {
-  const auto answer = engine_.ask("GET", "/images/json");
+  const auto answer = engine_.request("GET", "/images/json");
   TRY(answer);
   const std::string name = name_in_engine(image);
   std::string text = name + "\n";
   if (const auto all = parse_json(answer->body)) {
-    for (const JsonValue& one : all->items) text += *before_.insert(image_id_in(one)).first + "\n";
+    for (const JsonValue& one : all->items)
+      text += *ids_before_pull_.insert(image_id_in(one)).first + "\n";
   }
   pull_ = folder_ + kOpenPulls + "/" + framework_ + "." +
           std::to_string(std::hash<std::string>()(name));
@@ -127,12 +128,12 @@ Result<void> PrivateImages::begin_private_pull(const ImageReference& image) {
 }
 
 Result<void> PrivateImages::note_pulled() const {
-  if (!any()) return {};
+  if (!has_private_pulls()) return {};
   const auto image = inspect();
   TRY(image);
   if (image->id.empty()) return {};
   const bool is_private = !pull_.empty();
-  if (is_restricted(*image) || (is_private && !before_.contains(image->id))) {
+  if (is_restricted(*image) || (is_private && !ids_before_pull_.contains(image->id))) {
     TRY(write_record(
         folder_, folder_ + "/" + image->id + "/" + (is_private ? framework_ : kAllFrameworks), ""));
   }

@@ -25,13 +25,13 @@ namespace meseta::docker {
 
 class PrivateImages {
  public:
-  enum class Access : std::uint8_t { Missing, Closed, Open };
+  enum class Access : std::uint8_t { Missing, Denied, Allowed };
 
   // All functions of this object refer to the image and the framework of `container`.
   PrivateImages(const ContainerPlan::Docker& container, DockerEngine& engine);
 
   // Returns false if no private pull has ever begun on this agent.
-  [[nodiscard]] bool any() const;
+  [[nodiscard]] bool has_private_pulls() const;
   // Returns whether the image is missing, or whether the framework may use it (Open) or not
   // (Closed). A private pull that this object has begun does not close the image.
   [[nodiscard]] Result<Access> access() const;
@@ -63,7 +63,7 @@ class PrivateImages {
   // True if this object has created the file `pull_`, and false if an interrupted pull had left
   // that file behind.
   bool wrote_pull_ = false;
-  std::set<std::string> before_;  // The ids of the engine's images before this pull.
+  std::set<std::string> ids_before_pull_;  // The ids of the engine's images before this pull.
 };
 
 }  // namespace meseta::docker

@@ -34,8 +34,8 @@ std::vector<int> ProcessFamily::others() const {
     (pid == first_ || process.session == first_ ? found : children[process.parent]).push_back(pid);
   }
   for (std::size_t i = 0; i < found.size(); ++i) {
-    const std::vector<int>& its = children[found[i]];
-    found.insert(found.end(), its.begin(), its.end());
+    const std::vector<int>& child_pids = children[found[i]];
+    found.insert(found.end(), child_pids.begin(), child_pids.end());
   }
   std::erase_if(found, [&](int pid) {
     const ProcessStat& process = all.at(pid);
@@ -70,11 +70,11 @@ bool ProcessFamily::run_inside(const std::string& line) {
   body.set_texts("Cmd", {"/bin/sh", "-c", line});
   // With the output attached, the engine's answer ends only when the command has ended.
   body.set("AttachStdout", "true");
-  const auto made = engine_.ask("POST", "/containers/" + container_ + "/exec", body.text());
-  if (!made || !made->good()) return false;
-  const std::string path = "/exec/" + made->value("Id");
-  if (!engine_.ask("POST", path + "/start", R"({"Detach":false})")) return false;
-  const auto state = engine_.ask("GET", path + "/json");
+  const auto created = engine_.request("POST", "/containers/" + container_ + "/exec", body.text());
+  if (!created || !created->good()) return false;
+  const std::string path = "/exec/" + created->value("Id");
+  if (!engine_.request("POST", path + "/start", R"({"Detach":false})")) return false;
+  const auto state = engine_.request("GET", path + "/json");
   return state && state->value("ExitCode") == "0";
 }
 

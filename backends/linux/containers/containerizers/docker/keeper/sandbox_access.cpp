@@ -59,8 +59,8 @@ bool is_mount_point(const Descriptor& file) {
 
 // Gives `user` access to `name` and everything below it. Files are addressed through descriptors,
 // because other processes of the owner can rename files in the sandbox at the same time.
-Result<void> open_tree(const std::filesystem::path& name, const init::Ids& user, uid_t owner,
-                       int depth) {
+Result<void> grant_tree_access(const std::filesystem::path& name, const init::Ids& user,
+                               uid_t owner, int depth) {
   if (depth > kFolderDepthMax) {
     return refuse("expected at most " + std::to_string(kFolderDepthMax) + " levels of folders");
   }
@@ -73,7 +73,7 @@ Result<void> open_tree(const std::filesystem::path& name, const init::Ids& user,
     std::error_code error;
     for (std::filesystem::directory_iterator next(path, error), end; next != end;
          next.increment(error)) {
-      TRY(open_tree(next->path(), user, owner, depth + 1));
+      TRY(grant_tree_access(next->path(), user, owner, depth + 1));
     }
     if (error) return refuse(error.message());
   }
@@ -86,9 +86,9 @@ Result<void> open_tree(const std::filesystem::path& name, const init::Ids& user,
 
 }  // namespace
 
-Result<void> open_sandbox_to(const init::Ids& user, uid_t owner) {
+Result<void> grant_sandbox_access(const init::Ids& user, uid_t owner) {
   if (user.uid == owner) return {};
-  const auto opened = open_tree(".", user, owner, 0);
+  const auto opened = grant_tree_access(".", user, owner, 0);
   if (opened) return {};
   return refuse("cannot make the sandbox accessible to user " + std::to_string(user.uid) + ": " +
                 opened.error().message);

@@ -31,8 +31,8 @@ bool has_closed_folder(const std::string& sandbox) {
   return closed;
 }
 
-std::string return_request(const ContainerPlan::Docker& container, const std::string& program,
-                           const std::string& sandbox) {
+std::string reclaim_request(const ContainerPlan::Docker& container, const std::string& program,
+                            const std::string& sandbox) {
   JsonObject host;
   const auto bind = [&](const std::string& source, const char* target) {
     JsonObject mount;
@@ -54,7 +54,7 @@ std::string return_request(const ContainerPlan::Docker& container, const std::st
   body.set_text("Image", container.image);
   body.set_text("User", "0:0");
   body.set_texts("Entrypoint", {kInnerProgram});
-  body.set_texts("Cmd", {kReturnFolders});
+  body.set_texts("Cmd", {kReclaimFolders});
   body.put("Healthcheck", "Test", R"(["NONE"])");
   const auto first = parse_json(container.request);
   const JsonValue* const labels = first ? first->find("Labels") : nullptr;
@@ -67,22 +67,22 @@ std::string return_request(const ContainerPlan::Docker& container, const std::st
 
 }  // namespace
 
-Result<void> return_sandbox(const ContainerPlan::Docker& container, const std::string& program,
-                            DockerEngine engine) {
+Result<void> reclaim_sandbox(const ContainerPlan::Docker& container, const std::string& program,
+                             DockerEngine engine) {
   std::error_code error;
   const std::string sandbox = std::filesystem::current_path(error);
   if (geteuid() == 0 || !has_closed_folder(sandbox)) return {};
   const auto post = [&](const std::string& path, const std::string& body = "") -> Result<void> {
-    const auto answer = engine.ask("POST", "/containers/" + path, body);
+    const auto answer = engine.request("POST", "/containers/" + path, body);
     TRY(answer);
     return answer->good() ? Result<void>() : refuse(answer->message());
   };
-  TRY(post("create?name=" + container.name, return_request(container, program, sandbox)));
+  TRY(post("create?name=" + container.name, reclaim_request(container, program, sandbox)));
   TRY(post(container.name + "/start"));
   return post(container.name + "/wait");
 }
 
-int return_folders() {
+int reclaim_folders() {
   struct stat agent {};
   if (stat(kInnerRecord, &agent) != 0) return 1;
   const auto give = [&](int folder, const char* name, const struct stat& about) {

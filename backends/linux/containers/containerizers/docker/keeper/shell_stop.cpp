@@ -30,7 +30,7 @@ std::array<std::string, 2> command_of(int pid) {
 
 // Returns the pid of the container's own program. With the Docker parameter `init`, the first
 // process is an init program, and the container's program is its oldest child.
-int without_init(int first) {
+int main_program_pid(int first) {
   const std::string name = command_of(first)[0];
   if (name != "docker-init" && name != "podman-init") return first;
   const std::string id = std::to_string(first);
@@ -57,7 +57,7 @@ bool await_stop(int pid) {
 }  // namespace
 
 bool ShellStop::send(int signal) {
-  const int shell = without_init(family_.first());
+  const int shell = main_program_pid(family_.first());
   const Descriptor process = family_.open(shell);
   const auto [name, argument] = command_of(shell);
   if (process.get() < 0 || (name != "sh" && name != "ash" && name != "dash" && name != "bash")) {
@@ -66,35 +66,37 @@ bool ShellStop::send(int signal) {
   const bool traps = has_signal(shell, "SigCgt", signal);
   if (traps && argument != "-c") return false;
   if (!traps && !has_signal(shell, "SigIgn", signal) && signal != SIGWINCH) {
-    held_ = shell;
-    if (!signal_process(process, SIGSTOP)) asked_ = family_.others();
+    suspended_pid_ = shell;
+    if (!signal_process(process, SIGSTOP)) signaled_pids_ = family_.others();
   }
   // If possible, signal the whole process group in one call, so that no newly started process is
   // missed.
   const bool group = geteuid() == 0 && getpgid(shell) == shell &&
-                     (held_ == 0 || await_stop(shell)) && kill(-shell, signal) == 0;
+                     (suspended_pid_ == 0 || await_stop(shell)) && kill(-shell, signal) == 0;
   std::vector<int> rest;
-  if (!group && held_ == 0) rest.push_back(shell);
+  if (!group && suspended_pid_ == 0) rest.push_back(shell);
   for (const int pid : family_.others()) {
     if (pid == shell) continue;
     // A daemon has left the shell's process group, but is signaled too if it is a child of the
     // suspended shell or of the first process.
     const int parent = std::atoi(status_field(pid, "PPid").c_str());
-    const bool abandoned = held_ != 0 && (parent == shell || parent == family_.first());
+    const bool abandoned = suspended_pid_ != 0 && (parent == shell || parent == family_.first());
     if (getpgid(pid) == shell ? !group : abandoned) rest.push_back(pid);
   }
   return family_.send(signal, rest);
 }
 
-bool ShellStop::is_over() {
+bool ShellStop::can_kill_shell() {
   program_ = Descriptor();
-  if (held_ == 0) return false;
+  if (suspended_pid_ == 0) return false;
   // Look twice, because a program can start another program and exit while the process list is
   // being read.
   for (int round = 0; round < 2; ++round) {
     for (const int pid : family_.others()) {
-      if (asked_ && std::find(asked_->begin(), asked_->end(), pid) == asked_->end()) continue;
-      if (pid != held_) program_ = family_.open(pid);
+      if (signaled_pids_ &&
+          std::find(signaled_pids_->begin(), signaled_pids_->end(), pid) == signaled_pids_->end())
+        continue;
+      if (pid != suspended_pid_) program_ = family_.open(pid);
       if (program_.get() >= 0) return false;
     }
   }

@@ -29,20 +29,20 @@ class ShellStop {
   // failed, so that the Docker engine must send the signal.
   bool send(int signal);
 
-  // Returns a descriptor that becomes readable when is_over() should be called again. It is
+  // Returns a descriptor that becomes readable when can_kill_shell() should be called again. It is
   // negative if there is nothing to wait for.
   [[nodiscard]] int descriptor() const { return program_.get(); }
   // Returns true if the shell can be killed: the signal would have ended the shell, and all its
   // programs have ended.
-  [[nodiscard]] bool is_over();
+  [[nodiscard]] bool can_kill_shell();
 
  private:
   ProcessFamily family_;
-  int held_ = 0;        // The pid of the suspended shell, or 0 if the shell keeps running.
-  Descriptor program_;  // A pidfd for one of the shell's programs that is still running.
+  int suspended_pid_ = 0;  // The pid of the suspended shell, or 0 if the shell keeps running.
+  Descriptor program_;     // A pidfd for one of the shell's programs that is still running.
   // The programs that the shell had when the signal was sent. It is set only if the shell could not
-  // be suspended, and is_over() then ignores programs that the shell starts later.
-  std::optional<std::vector<int>> asked_;
+  // be suspended, and can_kill_shell() then ignores programs that the shell starts later.
+  std::optional<std::vector<int>> signaled_pids_;
 };
 
 }  // namespace meseta::docker

@@ -20,24 +20,24 @@ std::size_t size_in(std::string_view head) {
 
 void Streams::write_to(init::OutputWriter& file, std::string_view data) {
   const std::size_t rest = data.size() - file.write(data);
-  if (rest == 0) return tell_loss();
-  if (errno == ENOSPC || errno == EDQUOT) lost_ += rest;
+  if (rest == 0) return report_dropped();
+  if (errno == ENOSPC || errno == EDQUOT) dropped_ += rest;
 }
 
-void Streams::tell_loss() {
-  if (lost_ == 0) return;
-  const std::string line =
-      "meseta-docker: " + std::to_string(lost_) + " bytes of output were lost: the disk was full\n";
-  if (to_.errors.write(line) == line.size()) lost_ = 0;
+void Streams::report_dropped() {
+  if (dropped_ == 0) return;
+  const std::string line = "meseta-docker: " + std::to_string(dropped_) +
+                           " bytes of output were lost: the disk was full\n";
+  if (writers_.errors.write(line) == line.size()) dropped_ = 0;
 }
 
 void Streams::write(std::string_view part) {
-  if (terminal_) return write_to(to_.output, part);
+  if (terminal_) return write_to(writers_.output, part);
   unread_.append(part);
   std::string_view left = unread_;
   while (left.size() >= kHeadBytes && left.size() - kHeadBytes >= size_in(left)) {
     const std::size_t size = size_in(left);
-    write_to(left.front() == 2 ? to_.errors : to_.output, left.substr(kHeadBytes, size));
+    write_to(left.front() == 2 ? writers_.errors : writers_.output, left.substr(kHeadBytes, size));
     left.remove_prefix(kHeadBytes + size);
   }
   unread_.erase(0, unread_.size() - left.size());

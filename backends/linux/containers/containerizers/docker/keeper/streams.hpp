@@ -15,7 +15,7 @@ namespace meseta::docker {
 class Streams {
  public:
   // `terminal` is true if the container has a terminal, whose output is not divided into frames.
-  Streams(bool terminal, const init::OutputWriters& to) : terminal_(terminal), to_(to) {}
+  Streams(bool terminal, const init::OutputWriters& to) : terminal_(terminal), writers_(to) {}
 
   // Writes the next `part` of the stream. Output that does not fit on a full disk is dropped.
   void write(std::string_view part);
@@ -23,15 +23,15 @@ class Streams {
   void restart() { unread_.clear(); }
   // Writes a line to the task's `stderr` that says how many bytes of output were dropped, if any,
   // and if the disk has space again.
-  void tell_loss();
+  void report_dropped();
 
  private:
   void write_to(init::OutputWriter& file, std::string_view data);
 
   bool terminal_;
-  init::OutputWriters to_;
+  init::OutputWriters writers_;
   std::string unread_;
-  std::uint64_t lost_ = 0;  // The number of dropped bytes that have not been reported yet.
+  std::uint64_t dropped_ = 0;  // The number of dropped bytes that have not been reported yet.
 };
 
 }  // namespace meseta::docker

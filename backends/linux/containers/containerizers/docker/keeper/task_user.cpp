@@ -41,7 +41,7 @@ Result<std::string> TaskUser::run(const std::function<Result<std::string>()>& wo
   int status = 0;
   waitpid(child, &status, 0);
   lseek(output.get(), 0, SEEK_SET);
-  std::string text = init::rest_of(output.release());
+  std::string text = init::read_and_close(output.release());
   if (status == 0) return text;
   return refuse(WIFEXITED(status) && WEXITSTATUS(status) != 1 ? text : "interrupted");
 }

@@ -35,9 +35,9 @@ Result<void> create_volumes(const std::string& request, DockerEngine& engine) {
     volume.set_text("Driver", value_at(*driver, "Name"));
     put_all(driver->find("Options"), "DriverOpts", volume);
     put_all(member_of(options, "Labels"), "Labels", volume);
-    const auto made = engine.ask("POST", "/volumes/create", volume.text());
-    TRY(made);
-    if (!made->good()) return refuse("volume '" + name + "': " + made->message());
+    const auto created = engine.request("POST", "/volumes/create", volume.text());
+    TRY(created);
+    if (!created->good()) return refuse("volume '" + name + "': " + created->message());
   }
   return {};
 }

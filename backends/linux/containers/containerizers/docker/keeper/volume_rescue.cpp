@@ -45,7 +45,7 @@ std::string holder_of(const HeldFolder& folder) { return "meseta-holds-" + folde
 Result<std::vector<HeldFolder>> held_folders(const std::string& label, DockerEngine& engine) {
   const std::string filter = json_object({{"label", json_array({json_quoted(label)})}});
   const auto answer =
-      engine.ask("GET", "/containers/json?all=1&filters=" + percent_encoded(filter));
+      engine.request("GET", "/containers/json?all=1&filters=" + percent_encoded(filter));
   TRY(answer);
   if (!answer->good()) return refuse(answer->message());
   const auto holders = parse_json(answer->body);
@@ -97,26 +97,28 @@ void report_rescue(const CoveredFolder& folder, const std::string& what) {
 
 // Creates a holder container for each covered data folder of `container`, and returns the folders
 // that have a holder. After an error the caller must try again.
-Result<std::vector<HeldFolder>> hold(const ContainerPlan::Docker& container, DockerEngine& engine) {
-  const auto state = engine.ask("GET", "/containers/" + container.name + "/json");
+Result<std::vector<HeldFolder>> create_holders(const ContainerPlan::Docker& container,
+                                               DockerEngine& engine) {
+  const auto state = engine.request("GET", "/containers/" + container.name + "/json");
   TRY(state);
   if (!state->good() && state->status != 404) return refuse(state->message());
   const JsonValue inspection = parse_json(state->body).value_or(JsonValue());
   for (const CoveredFolder& covered : covered_data(inspection, container.request)) {
     const HeldFolder folder{covered, change_time(container.record + keeper_protocol::kIdFile)};
-    const auto made = engine.ask("POST", "/containers/create?name=" + holder_of(folder),
-                                 holder_request(folder, container.name, state->value("Image")));
-    TRY(made);
+    const auto created =
+        engine.request("POST", "/containers/create?name=" + holder_of(folder),
+                       holder_request(folder, container.name, state->value("Image")));
+    TRY(created);
     // The status 409 means that the holder already exists.
-    if (!made->good() && made->status != 409) return refuse(made->message());
+    if (!created->good() && created->status != 409) return refuse(created->message());
   }
   return held_folders(kHeldFor + ("=" + container.name), engine);
 }
 
 Result<void> await_end(const std::string& container, DockerEngine& engine) {
   const std::string path = "/containers/" + container;
-  TRY(engine.with({.timeout = hours(1)}).ask("POST", path + "/wait"));
-  const auto state = engine.ask("GET", path + "/json");
+  TRY(engine.with_wait_limit({.timeout = hours(1)}).request("POST", path + "/wait"));
+  const auto state = engine.request("GET", path + "/json");
   TRY(state);
   if (state->status == 404 || state->value("State.Running") == "false") return {};
   return refuse("the container is still running");
@@ -131,12 +133,13 @@ void write_note(const std::string& notes, const HeldFolder& folder) {
                   "will be missing from a copy of that folder until the instance has ended");
 }
 
-Result<void> save(const std::string& container, const std::string& notes, DockerEngine& engine) {
+Result<void> save_held_folders(const std::string& container, const std::string& notes,
+                               DockerEngine& engine) {
   const auto folders = held_folders(kHeldFor + ("=" + container), engine);
   TRY(folders);
   for (const HeldFolder& folder : *folders) {
     if (folder.has_data()) {
-      const auto path = folder.copy_home();
+      const auto path = folder.copy_to_mount();
       report_rescue(folder, path ? "are in " + *path
                                  : "remain in the Docker volume: " + path.error().message);
       if (!path) continue;
@@ -145,7 +148,7 @@ Result<void> save(const std::string& container, const std::string& notes, Docker
     TRY(engine.remove(holder_of(folder)));
     // If the instance's container still exists, the engine refuses this request, and removes the
     // volume with that container instead.
-    TRY(engine.ask("DELETE", "/volumes/" + folder.volume));
+    TRY(engine.request("DELETE", "/volumes/" + folder.volume));
   }
   return {};
 }
@@ -169,8 +172,8 @@ int rescue_volumes(const std::string& folder, const std::string& notes) {
     if (std::chrono::steady_clock::now() > release_at) agent = Descriptor();
     return access(id_file.c_str(), F_OK) == 0;
   };
-  auto held = hold(container, engine);
-  while (!held && should_retry()) held = hold(container, engine);
+  auto held = create_holders(container, engine);
+  while (!held && should_retry()) held = create_holders(container, engine);
   if (!held) return 1;
   if (held->empty()) return 0;
   // Only the rescue that holds the lock writes the notes, so that no note is written after its
@@ -180,7 +183,7 @@ int rescue_volumes(const std::string& folder, const std::string& notes) {
   }
   agent = Descriptor();
   flock(lock.get(), LOCK_EX);
-  while (!await_end(container.name, engine) || !save(container.name, notes, engine)) {
+  while (!await_end(container.name, engine) || !save_held_folders(container.name, notes, engine)) {
     if (!should_retry()) return 1;
   }
   return 0;

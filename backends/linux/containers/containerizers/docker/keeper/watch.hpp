@@ -28,16 +28,16 @@
 
 namespace meseta::docker {
 
-class Watch {
+class ContainerSupervisor {
  public:
-  Watch(DockerEngine& engine, Launched container, const init::OutputWriters& to);
+  ContainerSupervisor(DockerEngine& engine, Launched container, const init::OutputWriters& to);
 
   struct End {
     // The container's exit code, or nullopt if the Docker engine has not reported it.
     std::optional<int> code;
     bool killed = false;  // True if the container was asked to stop.
     // True if the container's end was noticed only after the connection to the engine had broken.
-    bool engine_was_away = false;
+    bool engine_was_lost = false;
   };
   [[nodiscard]] End run(const sigset_t& signals, init::AgentWatch agent, const init::Output& files);
 
@@ -45,14 +45,14 @@ class Watch {
   using Clock = std::chrono::steady_clock;
 
   [[nodiscard]] std::optional<HttpCall> begin(const char* method, const std::string& what);
-  void serve_calls(Clock::time_point until, int signals);
+  void poll_calls(Clock::time_point until, int signals);
   void copy_output();
   void read_exit();
-  void find_again();
-  void hear(const siginfo_t& asked);
+  void poll_state();
+  void on_signal(const siginfo_t& asked);
   void kill(bool now);
   void signal_first(bool now);
-  void limit_wait();
+  void update_deadline();
   void wait_for_exit();
   [[nodiscard]] std::chrono::nanoseconds timeout() const;
 
@@ -62,17 +62,17 @@ class Watch {
   // ended.
   Descriptor process_;
   // The request that streams the container's output, or nullopt after the stream has ended.
-  std::optional<HttpCall> output_;
+  std::optional<HttpCall> output_call_;
   // The `wait` request, which the engine answers when the container has ended.
-  std::optional<HttpCall> exit_;
-  // The request for the container's state, which replaces `exit_` after the connection to the
+  std::optional<HttpCall> exit_call_;
+  // The request for the container's state, which replaces `exit_call_` after the connection to the
   // engine was lost.
-  std::optional<HttpCall> state_;
+  std::optional<HttpCall> state_call_;
   std::vector<HttpCall> kills_;
   // The time at which the connection to the engine was lost, as from engine_time(). Empty while the
   // engine is reachable.
-  std::string lost_;
-  Clock::time_point retry_;  // The time at which the container's state is requested again.
+  std::string lost_at_;
+  Clock::time_point retry_at_;  // The time at which the container's state is requested again.
   // The time at which Watch stops waiting for the engine to report the container's end.
   Clock::time_point deadline_ = Clock::time_point::max();
   Streams streams_;
@@ -82,8 +82,8 @@ class Watch {
   init::Grace grace_;
   bool forced_ = false;  // True once the container is being killed without a further grace period.
   bool dead_ = false;    // True if the container's first process has ended.
-  bool hidden_ = false;  // True if the container's first process was not found.
-  bool ended_ = false;   // True if the engine has reported that the container has ended.
+  bool process_not_found_ = false;  // True if the container's first process was not found.
+  bool ended_ = false;              // True if the engine has reported that the container has ended.
   End end_;
 };
 

@@ -101,9 +101,9 @@ Result<std::unique_ptr<const Isolator>> Cni::make(CniOptions options) {
 }
 
 Result<void> Cni::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  if (container.wants.networks.empty()) return {};
-  const bool shared = container.wants.shares_networks;
-  if (shared && container.wants.hostname != container.wants.executor_hostname) {
+  if (container.spec.networks.empty()) return {};
+  const bool shared = container.spec.shares_networks;
+  if (shared && container.spec.hostname != container.spec.executor_hostname) {
     return refuse(
         "container.hostname: the task shares its executor's network; expected the executor's "
         "hostname");
@@ -111,7 +111,7 @@ Result<void> Cni::prepare(const ContainerConfig& container, ContainerPlan& plan)
   const CniConfigs configs = CniConfigs::read(options_.config_folder);
   const Ranges owned(shared ? container.executor_ports : container.ports);
   std::set<std::string> names;
-  for (const api::Container::Network& request : container.wants.networks) {
+  for (const api::Container::Network& request : container.spec.networks) {
     auto config = network_named(request.name, configs);
     TRY(config);
     if (!names.insert(request.name).second)
@@ -131,7 +131,7 @@ Result<void> Cni::prepare(const ContainerConfig& container, ContainerPlan& plan)
   plan.cni.timeout_ms = static_cast<std::uint64_t>(options_.plugin_timeout / milliseconds(1));
   plan.network.folder = NetworkFolder::of(container.id).path();
   if (shared) plan_shared_network(container, plan.network);
-  return plan_names(container, plan);
+  return plan_name_files(container, plan);
 }
 
 Result<void> Cni::connect(const ContainerPlan& plan) const {
@@ -142,7 +142,7 @@ Result<void> Cni::connect(const ContainerPlan& plan) const {
   const auto results = CniNetworks(plan).add();
   TRY(results);
   static_cast<void>(write_durably(plan.network.folder + kCheckedByFile, process_));
-  return write_names(plan, *results, default_resolver(plan, options_.dns));
+  return write_name_files(plan, *results, default_resolver(plan, options_.dns));
 }
 
 Result<void> Cni::reconnect(const ContainerPlan& plan) const {

@@ -44,7 +44,7 @@ struct CniConfig {
   [[nodiscard]] std::string input_of(const Plugin& plugin, const std::string& result) const;
   // Returns true for CNI versions before 0.4.0. They have no CHECK, and do not pass the result of
   // ADD to DEL.
-  [[nodiscard]] bool before_check() const { return version < "0.4.0"; }
+  [[nodiscard]] bool predates_check() const { return version < "0.4.0"; }
 };
 
 // CniConfigs holds the networks that the .conf, .conflist and .json files in a folder define.

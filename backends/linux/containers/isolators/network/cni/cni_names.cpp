@@ -44,18 +44,18 @@ Result<void> write_for_all_users(const std::string& path, const std::string& tex
 
 }  // namespace
 
-Result<void> plan_names(const ContainerConfig& container, ContainerPlan& plan) {
+Result<void> plan_name_files(const ContainerConfig& container, ContainerPlan& plan) {
   TRY(plan_hostname(container, plan));
-  if (container.wants.hostname.empty())
+  if (container.spec.hostname.empty())
     plan.hostname = NetworkFolder(plan.network.folder).container();
   for (const char* const name : {"hostname", "hosts", "resolv.conf"}) {
-    mount_name_file(name, container.wants, plan);
+    mount_name_file(name, container.spec, plan);
   }
   return {};
 }
 
-Result<void> write_names(const ContainerPlan& plan, const std::vector<CniResult>& results,
-                         const std::string& default_resolver) {
+Result<void> write_name_files(const ContainerPlan& plan, const std::vector<CniResult>& results,
+                              const std::string& default_resolver) {
   std::string hosts = "127.0.0.1 localhost\n::1 localhost\n";
   std::string resolver;
   for (const CniResult& result : results) {

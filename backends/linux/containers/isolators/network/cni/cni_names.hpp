@@ -15,13 +15,13 @@ namespace meseta {
 
 // Plans the hostname and the mounts of the three files. The container's file system and network
 // folder must already be planned. Fails if the hostname is invalid.
-[[nodiscard]] Result<void> plan_names(const ContainerConfig& container, ContainerPlan& plan);
+[[nodiscard]] Result<void> plan_name_files(const ContainerConfig& container, ContainerPlan& plan);
 
 // Writes the three files from the `results` of ADD. If no result has a name server,
 // `default_resolver` is used as resolv.conf. If that is also empty, the container gets the host's
 // name servers.
-[[nodiscard]] Result<void> write_names(const ContainerPlan& plan,
-                                       const std::vector<CniResult>& results,
-                                       const std::string& default_resolver = {});
+[[nodiscard]] Result<void> write_name_files(const ContainerPlan& plan,
+                                            const std::vector<CniResult>& results,
+                                            const std::string& default_resolver = {});
 
 }  // namespace meseta

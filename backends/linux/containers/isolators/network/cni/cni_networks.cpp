@@ -78,7 +78,7 @@ Result<void> CniNetworks::check() const {
     const auto config = CniConfig::parse(plan_.networks[index].config);
     TRY(config);
     const auto result = read_file(result_path(index));
-    if (!result || !config->check_enabled || config->before_check()) continue;
+    if (!result || !config->check_enabled || config->predates_check()) continue;
     for (const CniConfig::Plugin& plugin : config->plugins) {
       TRY(run("CHECK", index, *config, plugin, *result));
     }
@@ -98,7 +98,7 @@ Result<void> CniNetworks::remove(std::size_t index) const {
   const auto config = CniConfig::parse(plan_.networks[index].config);
   TRY(config);
   const auto result = read_file(result_path(index));
-  const std::string passed = config->before_check() ? "" : result.value_or("");
+  const std::string passed = config->predates_check() ? "" : result.value_or("");
   Result<void> outcome;
   for (auto plugin = config->plugins.rbegin(); plugin != config->plugins.rend(); ++plugin) {
     const auto done = run("DEL", index, *config, *plugin, passed);

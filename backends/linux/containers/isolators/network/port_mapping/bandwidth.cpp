@@ -14,7 +14,7 @@ constexpr netlink::Handle kQueue = 0x2'0000;
 
 // Returns the bytes that are sent at `rate` in a tenth of a second, between `bytes_min` and 64 MiB.
 // With a burst of this size, a kernel timer that fires up to 0.1 s late costs no bandwidth.
-std::uint32_t tenth_of(std::int64_t rate, std::int64_t bytes_min) {
+std::uint32_t bytes_per_100ms(std::int64_t rate, std::int64_t bytes_min) {
   constexpr std::int64_t kBytesMax = 64U << 20U;
   return static_cast<std::uint32_t>(std::clamp(rate / 10, bytes_min, kBytesMax));
 }
@@ -42,13 +42,14 @@ Result<void> limit_bandwidth(netlink::Socket& socket, const netlink::Link& link,
   if (rate == 0) return limited ? remove_qdisc(socket, link, netlink::kRoot) : Result<void>();
   if (!limited)
     TRY(set_qdisc(socket, link, {"htb", netlink::kRoot, kShaper, kRateClass - kShaper}));
-  TRY(set_class(socket, link,
-                {kRateClass, static_cast<std::uint64_t>(rate), tenth_of(rate, kBurstBytesMin)}));
+  TRY(set_class(
+      socket, link,
+      {kRateClass, static_cast<std::uint64_t>(rate), bytes_per_100ms(rate, kBurstBytesMin)}));
   return set_qdisc(socket, link,
                    {.kind = queue == QueueKind::Fair ? "fq_codel" : "bfifo",
                     .parent = kRateClass,
                     .handle = kQueue,
-                    .bytes_max = tenth_of(rate, kQueueBytesMin)});
+                    .bytes_max = bytes_per_100ms(rate, kQueueBytesMin)});
 }
 
 Result<std::optional<NetworkUsage::Limit>> bandwidth_of(netlink::Socket& socket,

@@ -151,14 +151,15 @@ Filter from_ephemeral_ports(PortBlock ephemeral, int public_link) {
 netlink::FilterPlace ephemeral_ports_place() { return {kSourceTable, 0, 1}; }
 
 std::optional<PortBlock> ports_of(const Filter& filter) {
-  const bool ours = filter.place.table == kPortTable || filter.place == ephemeral_ports_place();
-  if (!ours || filter.keys.size() != 1) return std::nullopt;
+  const bool is_port_filter =
+      filter.place.table == kPortTable || filter.place == ephemeral_ports_place();
+  if (!is_port_filter || filter.keys.size() != 1) return std::nullopt;
   const Key& key = filter.keys.front();
   const unsigned shift = key.bits.mask < kPorts ? 0 : 16;
   return PortBlock{key.value >> shift, kPorts - (key.bits.mask >> shift)};
 }
 
-bool leads_nowhere(const Filter& filter) {
+bool is_dangling(const Filter& filter) {
   const netlink::FilterTable& table = filter.place.table;
   return (table == kPortTable || table == kCopyTable) && filter.target == 0;
 }

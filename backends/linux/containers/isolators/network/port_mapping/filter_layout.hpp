@@ -61,6 +61,6 @@ struct FixedFilters {
 [[nodiscard]] std::optional<PortBlock> ports_of(const netlink::Filter& filter);
 // Returns true if `filter` was made by to_container() or copy_to_container(), and its veth has been
 // removed.
-[[nodiscard]] bool leads_nowhere(const netlink::Filter& filter);
+[[nodiscard]] bool is_dangling(const netlink::Filter& filter);
 
 }  // namespace meseta::port_mapping

@@ -16,9 +16,9 @@ Result<netlink::Link> find_public_link(netlink::Socket& socket, const std::strin
   TRY(links);
   const auto route = std::find_if(routes.begin(), routes.end(),
                                   [](const auto& each) { return each.to.prefix == 0; });
-  const int standard = route == routes.end() ? 0 : route->link;
+  const int default_link = route == routes.end() ? 0 : route->link;
   for (const netlink::Link& link : *links) {
-    if (name.empty() ? link.index == standard : link.name == name) return link;
+    if (name.empty() ? link.index == default_link : link.name == name) return link;
   }
   if (name.empty())
     return refuse("there is no default route; specify the network interface with --eth0-name");

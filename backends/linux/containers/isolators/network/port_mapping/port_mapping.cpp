@@ -140,7 +140,7 @@ Result<void> PortMapping::reconnect(const ContainerPlan& plan) const {
   return apply(plan.network, *socket, *ports, {*veth, &*inner});
 }
 
-std::shared_ptr<const void> PortMapping::count(const ContainerPlan& plan) const {
+std::shared_ptr<const void> PortMapping::start_sampling(const ContainerPlan& plan) const {
   if (!rates_ || !plan.network.port_mapping) return nullptr;
   return rates_->add(veth_of(plan), RateHistory(options_.rate_window, options_.rate_interval));
 }

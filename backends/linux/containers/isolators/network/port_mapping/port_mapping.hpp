@@ -29,7 +29,8 @@ class PortMapping final : public Isolator {
   [[nodiscard]] Result<void> connect(const ContainerPlan& plan) const override;
   // Updates a running container to the ports in its plan and to this agent's bandwidth limits.
   [[nodiscard]] Result<void> reconnect(const ContainerPlan& plan) const override;
-  [[nodiscard]] std::shared_ptr<const void> count(const ContainerPlan& plan) const override;
+  [[nodiscard]] std::shared_ptr<const void> start_sampling(
+      const ContainerPlan& plan) const override;
   void measure(const ContainerPlan& plan, ContainerUsage& usage) const override;
   // Removes the filters and the veth of the network in `folder`. Does nothing if another isolator
   // created that network.

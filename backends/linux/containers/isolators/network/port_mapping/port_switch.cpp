@@ -27,7 +27,7 @@ Result<void> put_filter(netlink::Socket& socket, const netlink::Link& link,
 }
 
 // Removes `filter` from `link`. If a different filter is at its position, that filter is kept.
-Result<void> take_filter(netlink::Socket& socket, const netlink::Link& link,
+Result<void> drop_filter(netlink::Socket& socket, const netlink::Link& link,
                          const netlink::Filter& filter) {
   const auto there = find_filter(socket, link, filter.place);
   TRY(there);
@@ -82,7 +82,7 @@ Result<bool> PortSwitch::is_taken(PortBlock ephemeral) {
 
 Result<void> PortSwitch::attach(const Container& container, PortBlock ephemeral) {
   TRY(add_filter(socket_, container.veth, from_ephemeral_ports(ephemeral, public_.index)));
-  for (const PortBlock ports : by_bucket(ephemeral)) TRY(lead_in(container, ports, true));
+  for (const PortBlock ports : by_bucket(ephemeral)) TRY(route_ports(container, ports, true));
   return add_filter(socket_, public_, copy_to_container(ephemeral, container.veth.index));
 }
 
@@ -102,10 +102,10 @@ Result<void> PortSwitch::set_ports(const Container& container, const Ranges& por
   for (const PortBlock block : blocks_of(ports, kBucketPorts)) {
     const bool fresh = surplus.erase(block) == 0;
     if (fresh) TRY(add_filter(socket_, container.veth, from_ports(block, public_.index)));
-    TRY(lead_in(container, block, fresh));
+    TRY(route_ports(container, block, fresh));
   }
   for (const PortBlock block : surplus) {
-    TRY(cut_off(container, block));
+    TRY(unroute_ports(container, block));
     TRY(remove_filter(socket_, container.veth, from_ports(block, public_.index).place));
   }
   return {};
@@ -116,8 +116,8 @@ Result<void> PortSwitch::detach(const netlink::Link& veth) {
   TRY(ephemeral);
   if (!*ephemeral) return {};
   TRY(set_ports({veth}, {}));
-  TRY(take_filter(socket_, public_, copy_to_container(**ephemeral, veth.index)));
-  for (const PortBlock ports : by_bucket(**ephemeral)) TRY(cut_off({veth}, ports));
+  TRY(drop_filter(socket_, public_, copy_to_container(**ephemeral, veth.index)));
+  for (const PortBlock ports : by_bucket(**ephemeral)) TRY(unroute_ports({veth}, ports));
   return remove_filter(socket_, veth, ephemeral_ports_place());
 }
 
@@ -126,13 +126,13 @@ Result<void> PortSwitch::remove_dead_filters() {
     const auto all = filters(socket_, link);
     TRY(all);
     for (const netlink::Filter& filter : *all) {
-      if (leads_nowhere(filter)) TRY(remove_filter(socket_, link, filter.place));
+      if (is_dangling(filter)) TRY(remove_filter(socket_, link, filter.place));
     }
   }
   return {};
 }
 
-Result<void> PortSwitch::lead_in(const Container& container, PortBlock ports, bool fresh) {
+Result<void> PortSwitch::route_ports(const Container& container, PortBlock ports, bool fresh) {
   if (container.inside != nullptr) {
     TRY(put_filter(*container.inside, loopback(), within_container(ports)));
   }
@@ -141,12 +141,12 @@ Result<void> PortSwitch::lead_in(const Container& container, PortBlock ports, bo
   return put_filter(socket_, public_, filter, fresh);
 }
 
-Result<void> PortSwitch::cut_off(const Container& container, PortBlock ports) {
+Result<void> PortSwitch::unroute_ports(const Container& container, PortBlock ports) {
   const netlink::Filter filter = to_container(ports, container.veth.index);
-  TRY(take_filter(socket_, public_, filter));
-  TRY(take_filter(socket_, loopback(), filter));
+  TRY(drop_filter(socket_, public_, filter));
+  TRY(drop_filter(socket_, loopback(), filter));
   if (container.inside == nullptr) return {};
-  return take_filter(*container.inside, loopback(), within_container(ports));
+  return drop_filter(*container.inside, loopback(), within_container(ports));
 }
 
 }  // namespace meseta::port_mapping

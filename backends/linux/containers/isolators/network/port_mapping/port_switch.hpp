@@ -64,8 +64,8 @@ class PortSwitch {
 
   // Adds the filters that route `ports` to the container. `fresh` is true if the container is just
   // getting these ports, in which case the filters of a previous owner are replaced.
-  Result<void> lead_in(const Container& container, PortBlock ports, bool fresh);
-  Result<void> cut_off(const Container& container, PortBlock ports);
+  Result<void> route_ports(const Container& container, PortBlock ports, bool fresh);
+  Result<void> unroute_ports(const Container& container, PortBlock ports);
 
   netlink::Socket& socket_;
   netlink::Link public_;

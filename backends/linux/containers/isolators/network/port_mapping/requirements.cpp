@@ -20,8 +20,8 @@ namespace meseta::port_mapping {
 namespace {
 
 // Fails if `a` and `b` overlap. The error message begins with `what` and ends with `advice`.
-Result<void> check_apart(const Ranges& a, const Ranges& b, const std::string& what,
-                         const std::string& advice) {
+Result<void> check_disjoint(const Ranges& a, const Ranges& b, const std::string& what,
+                            const std::string& advice) {
   Ranges only_a = a;
   only_a.subtract(b);
   Ranges both = a;
@@ -93,7 +93,7 @@ Result<std::int64_t> public_link_speed(const PortMappingOptions& options) {
                 " does not report its speed; set --network-link-speed");
 }
 
-Result<void> needs_feature(const char* feature, const Result<void>& attempt) {
+Result<void> require_feature(const char* feature, const Result<void>& attempt) {
   if (attempt) return {};
   return refuse(std::string("needs a kernel with ") + feature + ": " + attempt.error().message);
 }
@@ -101,17 +101,17 @@ Result<void> needs_feature(const char* feature, const Result<void>& attempt) {
 Result<QueueKind> try_features(bool limits) {
   auto socket = netlink::Socket::open();
   TRY(socket);
-  TRY(needs_feature("CONFIG_VETH", add_veth(*socket, {.name = "test", .peer = "peer"})));
+  TRY(require_feature("CONFIG_VETH", add_veth(*socket, {.name = "test", .peer = "peer"})));
   const auto link = get_link(*socket, "test");
   TRY(link);
   const netlink::Filter filter = to_container({}, link->index);
-  TRY(needs_feature("CONFIG_NET_SCH_INGRESS", add_ingress(*socket, *link)));
-  TRY(needs_feature("CONFIG_NET_CLS_U32", add_table(*socket, *link, filter.place.table, 1)));
-  TRY(needs_feature("CONFIG_NET_ACT_MIRRED", add_filter(*socket, *link, filter)));
+  TRY(require_feature("CONFIG_NET_SCH_INGRESS", add_ingress(*socket, *link)));
+  TRY(require_feature("CONFIG_NET_CLS_U32", add_table(*socket, *link, filter.place.table, 1)));
+  TRY(require_feature("CONFIG_NET_ACT_MIRRED", add_filter(*socket, *link, filter)));
   if (!limits) return QueueKind::Fifo;
   if (limit_bandwidth(*socket, loopback(), kRateMin, QueueKind::Fair)) return QueueKind::Fair;
-  TRY(needs_feature("CONFIG_NET_SCH_HTB",
-                    limit_bandwidth(*socket, *link, kRateMin, QueueKind::Fifo)));
+  TRY(require_feature("CONFIG_NET_SCH_HTB",
+                      limit_bandwidth(*socket, *link, kRateMin, QueueKind::Fifo)));
   return QueueKind::Fifo;
 }
 
@@ -130,16 +130,17 @@ Result<void> check_ports(const PortMappingOptions& options) {
     return refuse("--ephemeral-ports-per-container: '" + std::to_string(size) +
                   "': expected a power of two, at least 16");
   }
-  for (const auto& [name, its] : {std::pair("ephemeral_ports", ephemeral), {"ports", ports}}) {
-    if (!Ranges({{0, kPorts - 1}}).contains(its)) {
-      return refuse(name + (" " + to_string(its)) + ": the highest port is 65535");
+  for (const auto& [name, ranges] : {std::pair("ephemeral_ports", ephemeral), {"ports", ports}}) {
+    if (!Ranges({{0, kPorts - 1}}).contains(ranges)) {
+      return refuse(name + (" " + to_string(ranges)) + ": the highest port is 65535");
     }
-    TRY(check_apart(its, local_ports_of_host(), name + std::string(" and the host's local ports"),
-                    "change the resource, or the sysctl net.ipv4.ip_local_port_range"));
+    TRY(check_disjoint(ranges, local_ports_of_host(),
+                       name + std::string(" and the host's local ports"),
+                       "change the resource, or the sysctl net.ipv4.ip_local_port_range"));
   }
-  TRY(check_apart(ephemeral, Ranges({{0, 1'023}}), "ephemeral_ports and the privileged ports",
-                  "begin at 1024 or above"));
-  TRY(check_apart(ephemeral, ports, "ephemeral_ports and ports", "change one of the resources"));
+  TRY(check_disjoint(ephemeral, Ranges({{0, 1'023}}), "ephemeral_ports and the privileged ports",
+                     "begin at 1024 or above"));
+  TRY(check_disjoint(ephemeral, ports, "ephemeral_ports and ports", "change one of the resources"));
   if (!whole_blocks_of(ephemeral, size).empty()) return {};
   return refuse("ephemeral_ports " + to_string(ephemeral) + " has no block of " +
                 std::to_string(size) + " ports that begins at a multiple of its size; add ports, " +

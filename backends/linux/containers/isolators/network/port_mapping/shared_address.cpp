@@ -18,7 +18,7 @@ void disable_ipv6(const std::string& link) {
 
 // Copies the host's addresses, routes and neighbours into the container's namespace. The calling
 // thread must be in that namespace.
-Result<void> imitate(const HostNetwork& host) {
+Result<void> copy_host_network(const HostNetwork& host) {
   disable_ipv6(kInnerLink);
   auto socket = netlink::Socket::open();
   TRY(socket);
@@ -78,7 +78,7 @@ Result<void> share_address(netlink::Socket& socket, const HostNetwork& host,
   TRY(change_link(
       socket, *veth,
       {.alias = container, .mac = host.link.mac, .mtu = kVethMtu, .up = true, .rp_filter = 1}));
-  return inside.run([&] { return imitate(host); });
+  return inside.run([&] { return copy_host_network(host); });
 }
 
 }  // namespace meseta::port_mapping

@@ -22,7 +22,7 @@ ContainerConfig config_with(Container wants = {}) {
           .cpus_milli = 500,
           .mem_bytes = 64 << 20,
           .ports = {{31'000, 31'005}},
-          .wants = std::move(wants)};
+          .spec = std::move(wants)};
 }
 
 // The value at `path`; for a refused container, why.
@@ -60,7 +60,7 @@ TEST(DockerRequest, ATaskCanHaveLimitsAboveItsResources) {
   EXPECT_EQ(value_of("HostConfig.Memory", container), std::to_string(128 << 20));
   EXPECT_EQ(value_of("HostConfig.MemoryReservation", container), std::to_string(64 << 20));
   EXPECT_EQ(value_of("HostConfig.OomScoreAdj", container), "500");
-  container.wants.cpus_max = container.wants.mem_max = INT64_MAX;
+  container.spec.cpus_max = container.spec.mem_max = INT64_MAX;
   EXPECT_EQ(value_of("HostConfig.CpuQuota", container), "");
   EXPECT_EQ(value_of("HostConfig.Memory", container), "");
 }
