@@ -50,7 +50,7 @@ struct FarPair {
     const Time now = reactor.clock().now();
     reactor.loop().post(node, Boot{Boot::Role::Agent, index, 0, {}}, now);
     reactor.loop().post(node, LeaderIs{master.node(), Epoch{1}}, now);
-    master.carry(side);
+    master.carry_side_messages(side);
     master.on_network([](std::string_view) {}, [] { return to_bytes(services::NetworkReport()); });
     if (!all.report_use) return;
     // Real agents do not start at the same time, so their reports do not come together.

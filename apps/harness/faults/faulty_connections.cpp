@@ -52,7 +52,7 @@ bool FaultyConnections::reachable() const {
   return !with_.book.is_active(ExternalFault::Kind::BreakStream);
 }
 
-void FaultyConnections::opened(Session& session, bool v0) {
+void FaultyConnections::on_opened(Session& session, bool v0) {
   Line& line = lines_[session.session()];
   has_v0_driver_ = has_v0_driver_ || v0;
   line.session = &session;
@@ -60,7 +60,7 @@ void FaultyConnections::opened(Session& session, bool v0) {
   line.shown = {.number = ++opened_, .framework = {}, .v0 = v0};
 }
 
-void FaultyConnections::ended(SessionId session) {
+void FaultyConnections::on_ended(SessionId session) {
   const auto gone = lines_.extract(session);
   if (!gone) return;
   Line& line = gone.mapped();
@@ -75,7 +75,7 @@ void FaultyConnections::ended(SessionId session) {
   }
 }
 
-void FaultyConnections::refused(unsigned status, std::string_view why) {
+void FaultyConnections::on_refused(unsigned status, std::string_view why) {
   with_.framework_observer.refused(status, why);
 }
 
@@ -105,7 +105,7 @@ void FaultyConnections::note_agent(const Session& session, AgentId agent) {
   if (slot != kNoSlot && agents[slot].info) latest_agent_ = agents[slot].info->hostname.view();
 }
 
-CallFate FaultyConnections::called(Session& session, const Body& call) {
+CallOutcome FaultyConnections::on_call(Session& session, const Body& call) {
   Line& line = lines_.at(session.session());
   const auto on = trigger_of(call);
   const bool accepts = on == FaultTrigger::On::Accept;
@@ -119,15 +119,15 @@ CallFate FaultyConnections::called(Session& session, const Body& call) {
   const bool lost = on && with_.book.hits(ExternalFault::Kind::LoseCall, *on);
   with_.framework_observer.called(
       line.shown, call, lost ? FrameworkObserver::Fate::Lost : FrameworkObserver::Fate::Arrives);
-  if (!on) return CallFate::Arrives;
+  if (!on) return CallOutcome::Arrives;
   const bool is_refused = accepts && !lost && refuse_launch(session, call.as<Accept>());
-  const CallFate fate = lost || is_refused ? CallFate::Lost : fate_of(line, *on);
-  if (accepts && fate != CallFate::Lost) rescind(session, call.as<Accept>());
+  const CallOutcome fate = lost || is_refused ? CallOutcome::Lost : fate_of(line, *on);
+  if (accepts && fate != CallOutcome::Lost) rescind(session, call.as<Accept>());
   with_.counted();
   return fate;
 }
 
-CallFate FaultyConnections::fate_of(Line& line, FaultTrigger::On on) {
+CallOutcome FaultyConnections::fate_of(Line& line, FaultTrigger::On on) {
   using On = FaultTrigger::On;
   const bool asks = on == On::Reconcile || on == On::Kill;
   if (asks && line.to_lose == Answer::Reconciliation) line.to_lose = Answer::None;
@@ -138,15 +138,15 @@ CallFate FaultyConnections::fate_of(Line& line, FaultTrigger::On on) {
     event = Answer::Reconciliation;
   } else if (line.shown.v0) {
     // A v0 driver ignores HTTP responses, so the next status update is lost instead.
-    if (on != On::Accept && on != On::Kill) return CallFate::Arrives;
+    if (on != On::Accept && on != On::Kill) return CallOutcome::Arrives;
     event = Answer::NextUpdate;
   }
-  if (!with_.book.hits(ExternalFault::Kind::LoseAnswer, on)) return CallFate::Arrives;
+  if (!with_.book.hits(ExternalFault::Kind::LoseAnswer, on)) return CallOutcome::Arrives;
   with_.framework_observer.happened(
       "the answer to its " + std::string(trigger_name(on)) + " is lost", {});
-  if (event == Answer::None) return CallFate::Unanswered;
+  if (event == Answer::None) return CallOutcome::Unanswered;
   line.to_lose = event;
-  return CallFate::Arrives;
+  return CallOutcome::Arrives;
 }
 
 // Applies a RescindOffer fault, if one is due. The offers are returned to the master before it sees
@@ -207,7 +207,7 @@ bool FaultyConnections::loses(Line& line, const Body& event) {
   return true;
 }
 
-std::uint32_t FaultyConnections::tells(Session& session, const Body& event) {
+std::uint32_t FaultyConnections::on_event(Session& session, const Body& event) {
   Line& line = lines_.at(session.session());
   line.shown.framework = session.framework();
   const auto on = trigger_of(event);
@@ -242,7 +242,7 @@ void FaultyConnections::end(Line& line, bool abruptly) {
     const auto found = lines_.find(session);
     if (found == lines_.end()) return;
     const Line& same = found->second;
-    if (!same.shown.v0) return abruptly ? same.session->cut() : same.session->closed();
+    if (!same.shown.v0) return abruptly ? same.session->abort_stream() : same.session->closed();
     const std::uint64_t term = with_.world.leader().term;
     if (std::exchange(ended_term_, term) != term) with_.world.replace_leader();
   });

@@ -37,12 +37,12 @@ class FaultyConnections final : public SchedulerTap {
   explicit FaultyConnections(Options options) : with_(std::move(options)) {}
 
   [[nodiscard]] bool reachable() const override;
-  void opened(Session& session, bool v0) override;
-  void ended(SessionId session) override;
-  [[nodiscard]] CallFate called(Session& session, const Body& call) override;
-  [[nodiscard]] std::uint32_t tells(Session& session, const Body& event) override;
+  void on_opened(Session& session, bool v0) override;
+  void on_ended(SessionId session) override;
+  [[nodiscard]] CallOutcome on_call(Session& session, const Body& call) override;
+  [[nodiscard]] std::uint32_t on_event(Session& session, const Body& event) override;
   [[nodiscard]] bool sends_heartbeats(SessionId session) const override;
-  void refused(unsigned status, std::string_view why) override;
+  void on_refused(unsigned status, std::string_view why) override;
   void missed(api::SchedulerCall call, bool v0) override;
 
   // break_streams() and silence_streams() return false if there is no stream to which they apply.
@@ -74,7 +74,7 @@ class FaultyConnections final : public SchedulerTap {
     Time noticed_at;
   };
 
-  [[nodiscard]] CallFate fate_of(Line& line, FaultTrigger::On on);
+  [[nodiscard]] CallOutcome fate_of(Line& line, FaultTrigger::On on);
   [[nodiscard]] bool loses(Line& line, const Body& event);
   void rescind(Session& session, const Accept& call);
   // Applies a RefuseLaunch fault, if one is due. Returns true if the call was answered with

@@ -23,7 +23,7 @@ void AgentFront::handled(const Handled& what, std::span<const Want> wants) {
   if (what.event.body.is<Boot>() && what.event.as<Boot>().role == Boot::Role::Agent)
     started_.insert(what.target, options_.world.world().now());
   for (const Want& want : wants) {
-    if (want.body.is<Update>()) changes_.note(what.target, want.body.as<Update>().status);
+    if (want.body.is<Update>()) changes_.record(what.target, want.body.as<Update>().status);
   }
 }
 

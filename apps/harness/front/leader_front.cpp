@@ -74,7 +74,7 @@ LeaderFront::LeaderFront(Shared shared, const LiveWorld::Leader& leader)
               if (message->receiver.starts_with("master(") &&
                   message->receiver != pages_.info().process) {
                 // The message is addressed to a former leader.
-                shared_.faults.tap().note_dropped(message->name, request.body);
+                shared_.faults.tap().report_dropped(message->name, request.body);
               }
               return messenger_.handle(*message, request, exchange);
             }
@@ -91,9 +91,9 @@ LeaderFront::LeaderFront(Shared shared, const LiveWorld::Leader& leader)
   }
   follow_masters();
   if (!leader_.master) return;
-  pages_.follow_services({});
+  pages_.set_service_source({});
   shared_.world.observe(*this);
-  v0_.begin();
+  v0_.become_leader();
   CHECK(endpoints_.settings().recover(nullptr, shared_.settings).has_value());
 }
 
@@ -137,7 +137,7 @@ void LeaderFront::add_standby(std::size_t port) {
     if (!shared_.ports.is_open(port)) return true;
     const auto message = MessageHead::of(request);
     if (!message) return answer(request, *exchange, false);
-    shared_.faults.tap().note_dropped(message->name, request.body);
+    shared_.faults.tap().report_dropped(message->name, request.body);
     exchange->answer({.status = 202});
     return true;
   };
@@ -243,7 +243,7 @@ bool LeaderFront::answer(const HttpRequest& request, HttpExchange& exchange, boo
     response = with_callback(page_of_masters(), ScriptCallback(request));
   } else if (!response && !as_leader && daemon_calls_.access().route(request).needs_leader) {
     response = redirect_to_leader(request, leads() ? address_of(port_) : "");
-    if (path == "/api/v1/scheduler") shared_.faults.tap().note_refused(request, *response);
+    if (path == "/api/v1/scheduler") shared_.faults.tap().report_refused(request, *response);
   }
   if (!response) return false;
   exchange.answer(*std::move(response));

@@ -139,9 +139,10 @@ class RealWatch final : public Observer {
  private:
   void tell_recorder(const Handled& what, std::span<const Want> wants) {
     if (!std::exchange(begun_, true)) {
-      recorder_->begin({.census = &census_, .cast = &world_->cast(), .start = world_->begin()});
+      recorder_->begin(
+          {.census = &census_, .cast = &world_->components(), .start = world_->begin()});
       recorder_->set(planning::Recording::AgentsUp, world_->begin(),
-                     world_->cast().count(Boot::Role::Agent));
+                     world_->components().count(Boot::Role::Agent));
     }
     recorder_->handled(what, wants, what.now);
     if (const std::uint32_t* const agent = agents_.find(what.target)) record(*agent, what, wants);
@@ -182,7 +183,7 @@ planning::RunOutcome outcome_of_world(const RealWorld& world, const Scenario& sc
                                       planning::Tally& tally) {
   planning::EndedRun run{.backend = "linux",
                          .scenario = scenario,
-                         .cast = world.cast(),
+                         .cast = world.components(),
                          .loop = world.loop(),
                          .usage = world.usage(),
                          .series = world.series(),
@@ -191,7 +192,7 @@ planning::RunOutcome outcome_of_world(const RealWorld& world, const Scenario& sc
                          .begin = world.begin(),
                          .end = world.end(),
                          .now = world.end()};
-  for (std::uint32_t i = 0; i < world.cast().count(Boot::Role::Scheduler); ++i) {
+  for (std::uint32_t i = 0; i < world.components().count(Boot::Role::Scheduler); ++i) {
     run.frameworks.push_back(world.framework_id(i));
   }
   planning::RunOutcome outcome = planning::outcome_of(run, tally);

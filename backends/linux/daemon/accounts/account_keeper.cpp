@@ -32,10 +32,10 @@ AccountKeeper::AccountKeeper(Options options)
       options_.log.write(LogLevel::Error, "accounts_not_copied", {{"why", copy.error().message}});
     }
   }
-  options_.reactor.after(kFollowInterval, [this] { follow(); });
+  options_.reactor.after(kFollowInterval, [this] { poll_leader(); });
 }
 
-Result<void> AccountKeeper::lead(const RegistryEntries& entries, Put put) {
+Result<void> AccountKeeper::become_leader(const RegistryEntries& entries, Put put) {
   auto stored = accounts_in(entries);
   TRY(stored);
   stored_ = *std::move(stored);
@@ -113,8 +113,8 @@ void AccountKeeper::save_copy() {
       });
 }
 
-void AccountKeeper::follow() {
-  const auto again = [this] { options_.reactor.after(kFollowInterval, [this] { follow(); }); };
+void AccountKeeper::poll_leader() {
+  const auto again = [this] { options_.reactor.after(kFollowInterval, [this] { poll_leader(); }); };
   const std::string leader = put_ ? "" : options_.other_leader();
   if (leader.empty()) return again();
   async_get(

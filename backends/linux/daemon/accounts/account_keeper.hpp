@@ -49,7 +49,7 @@ class AccountKeeper {
 
   [[nodiscard]] const Accounts& accounts() const { return *accounts_; }
 
-  [[nodiscard]] Result<void> lead(const RegistryEntries& entries, Put put);
+  [[nodiscard]] Result<void> become_leader(const RegistryEntries& entries, Put put);
   void step_down() { put_ = nullptr; }
   // Applies `edit` to the accounts and stores the result in the registry. Calls `done` exactly once
   // with the outcome, either before returning or later.
@@ -59,7 +59,7 @@ class AccountKeeper {
   void change_next();
   void publish(Accounts accounts);
   void save_copy();
-  void follow();
+  void poll_leader();
 
   Options options_;
   std::shared_ptr<const Accounts> accounts_;  // The accounts that are currently in effect.

@@ -23,7 +23,7 @@ constexpr Duration kRenewalInterval = seconds(2);
 constexpr Duration kRenewalTimeout = seconds(15);
 // How long the machine's IP address must be missing before the agent switches to a new address. An
 // address can be assigned late after a boot, or be missing while its network link restarts.
-constexpr Duration kLostAddressPatience = seconds(10);
+constexpr Duration kLostAddressTimeout = seconds(10);
 constexpr Duration kCopyRenewalInterval = minutes(1);
 
 Result<void> fetch_certificate(const AgentGate::Options& agent, const Names& masters,
@@ -95,7 +95,7 @@ AgentGate::AgentGate(Options options)
       tickets_{options_.authority, options_.record.place.agent_address()},
       notice_text_(options_.folder.read(kNoticeFile).value_or("")),
       notice_(read_notice(notice_text_).value_or(Notice{.masters = options_.record.masters})) {
-  options_.master.on_notice([this](std::string_view text) { take_notice(std::string(text)); });
+  options_.master.on_notice([this](std::string_view text) { apply_notice(std::string(text)); });
   renew();
 }
 
@@ -126,13 +126,14 @@ std::optional<HttpResponse> AgentGate::admit(const Route& route, HttpRequest& he
   return refusal(route, role, why);
 }
 
-void AgentGate::take_notice(const std::string& text) {
+void AgentGate::apply_notice(const std::string& text) {
   auto notice = read_notice(text);
   if (text == notice_text_ || !notice) return;
   notice_text_ = text;
   notice_ = *std::move(notice);
   options_.master.set_addresses(notice_.masters);
-  streams().cut([this](const std::string& login) { return has_name(notice_.revoked, login); });
+  streams().close_revoked(
+      [this](const std::string& login) { return has_name(notice_.revoked, login); });
   const auto written = std::make_shared<Result<void>>();
   options_.reactor.run_in_background(
       Reactor::BackgroundQueue::Ordered,
@@ -147,7 +148,7 @@ void AgentGate::renew() {
   const auto done = std::make_shared<AgentUpkeep>();
   const Time now = options_.reactor.clock().now();
   done->may_move = notice_.refuses_copies && !options_.record.is_master &&
-                   address_lost_at_ <= now - kLostAddressPatience;
+                   address_lost_at_ <= now - kLostAddressTimeout;
   options_.reactor.run_in_background(
       Reactor::BackgroundQueue::General,
       [done, options = options_, masters = notice_.masters] { done->run(options, masters); },

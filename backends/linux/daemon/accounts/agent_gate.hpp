@@ -42,7 +42,7 @@ class AgentGate final : public Gate {
   [[nodiscard]] bool has_moved() const { return !new_ip_.empty(); }
 
  private:
-  void take_notice(const std::string& text);
+  void apply_notice(const std::string& text);
   void renew();
 
   Options options_;

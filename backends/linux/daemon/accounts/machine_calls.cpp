@@ -168,7 +168,7 @@ Result<std::string> machine_claim(const MachineFolder& folder, const Machine* pl
   JsonWriter json(body);
   json.open_object();
   json.key("process").text(agent_process(folder));
-  json.key("doubt").text(word_of(doubt_of(folder)));
+  json.key("doubt").text(doubt_name(doubt_of(folder)));
   if (place != nullptr) {
     const auto key = folder.public_key("agent/agent");
     TRY(key);
@@ -179,7 +179,7 @@ Result<std::string> machine_claim(const MachineFolder& folder, const Machine* pl
   return body;
 }
 
-void unless_copy(const CallParts& parts, const Call& call, std::function<void()> next) {
+void reject_clone(const CallParts& parts, const Call& call, std::function<void()> next) {
   parts.identities.check({.identity = call->caller(),
                           .process = call->text("process"),
                           .address = call->request.peer_ip,
@@ -250,7 +250,7 @@ void renew_certificate(const CallParts& parts, const Call& call) {
   };
   if (!moves || place->ip == account->machine.ip) return answer();
   const auto edit = [call, to = *place](Accounts& all) { return move_machine(all, call, to); };
-  unless_copy(parts, call, [=] {
+  reject_clone(parts, call, [=] {
     change_then(parts.keeper, call, edit, [parts, call, answer] {
       call->log(parts.log, call->caller() + " at " + call->text("ip"));
       answer();
@@ -258,7 +258,7 @@ void renew_certificate(const CallParts& parts, const Call& call) {
   });
 }
 
-void reach_machine(const CallParts& parts, const Call& call) {
+void probe_machine(const CallParts& parts, const Call& call) {
   const Account* const account = calling_machine(parts, call);
   if (account == nullptr) return;
   const auto tls = Tls::load({.authorities = parts.folder.file("ca.pem")});

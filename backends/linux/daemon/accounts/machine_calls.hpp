@@ -25,12 +25,12 @@ using MarkGone = std::function<void(const std::string& agent, std::function<void
 // Checks that the caller is the machine that it claims to be, and not a copy such as a cloned disk.
 // If so, calls `next`, at once or within seconds. Otherwise refuses the call. Every call by which a
 // machine changes its own account must pass this check.
-void unless_copy(const CallParts& parts, const Call& call, std::function<void()> next);
+void reject_clone(const CallParts& parts, const Call& call, std::function<void()> next);
 
 void list_machines(const CallParts& parts, const Call& call);
 void join_machine(const CallParts& parts, const Call& call);
 void renew_certificate(const CallParts& parts, const Call& call);
-void reach_machine(const CallParts& parts, const Call& call);
+void probe_machine(const CallParts& parts, const Call& call);
 // Takes the next step toward making the caller's etcd a voting member: adds it as a learner, or
 // promotes the learner. The joining master repeats this call until its etcd is a voter.
 void add_member(const CallParts& parts, const Call& call);

@@ -52,7 +52,7 @@ constexpr auto kCallRoutes = std::to_array<CallRoute>({
     {"/machines", "GET", list_machines},
     {"/machines/join", "POST", join_machine},
     {"/machines/renew", "POST", renew_certificate},
-    {"/machines/reach", "POST", reach_machine},
+    {"/machines/reach", "POST", probe_machine},
     {"/machines/member", "POST", add_member},
     {"/machines/leave", "POST", nullptr},
     {"/machines/remove", "POST", nullptr},
@@ -87,17 +87,18 @@ MasterGate::MasterGate(Options options)
              options_.private_range,
              options_.master},
       tickets_{options_.authority.certificate, Ticket::kForMasters} {
-  options_.agents.guard({.check = std::bind_front(&MasterGate::check_agent, this),
-                         .registered = [this](const std::string& principal, AgentId agent) {
-                           const Account* const known = keeper_.accounts().find(principal);
-                           if (known == nullptr || known->machine.agent_id == to_string(agent))
-                             return;
-                           keeper_.change(
-                               [=](Accounts& all) {
-                                 return all.set_agent(principal, to_string(agent)), ErrorOr<void>();
-                               },
-                               [](const ErrorOr<void>&) {});
-                         }});
+  options_.agents.set_guard({.check = std::bind_front(&MasterGate::check_agent, this),
+                             .registered = [this](const std::string& principal, AgentId agent) {
+                               const Account* const known = keeper_.accounts().find(principal);
+                               if (known == nullptr || known->machine.agent_id == to_string(agent))
+                                 return;
+                               keeper_.change(
+                                   [=](Accounts& all) {
+                                     return all.set_agent(principal, to_string(agent)),
+                                            ErrorOr<void>();
+                                   },
+                                   [](const ErrorOr<void>&) {});
+                             }});
   changed(keeper_.accounts());
 }
 
@@ -147,7 +148,7 @@ bool MasterGate::handle(std::string_view path, const HttpRequest& request,
     remove_machine(parts_, call, name, std::bind_front(&MasterGate::mark_gone, this));
   };
   if (path == "/machines/remove") return remove(call->text("name")), true;
-  unless_copy(parts_, call, [=] { remove(own); });
+  reject_clone(parts_, call, [=] { remove(own); });
   return true;
 }
 
@@ -196,7 +197,7 @@ void MasterGate::changed(const Accounts& before) {
   const Notice notice = notice_of(now);
   streams().set_masters(join_texts(notice.masters, ","));
   options_.agents.announce(to_text(notice));
-  streams().cut([&](const std::string& login) { return !now.has_login(login); });
+  streams().close_revoked([&](const std::string& login) { return !now.has_login(login); });
   for (const auto& [principal, account] : before.all) {
     if (is_machine(account->rights.role) && now.find(principal) == nullptr)
       options_.agents.disconnect(principal);

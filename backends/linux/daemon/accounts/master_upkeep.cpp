@@ -24,9 +24,9 @@ constexpr Duration kFirstUpkeep = seconds(5);
 constexpr std::int64_t kUpkeepSeconds = 60;
 // An etcd database below this size is not defragmented unless it is full, because the gain is not
 // worth pausing the member.
-constexpr std::int64_t kShrunkBytesMin = 64 << 20;
+constexpr std::int64_t kDefragmentBytesMin = 64 << 20;
 constexpr std::string_view kBackupSuffix = ".backup";
-constexpr Duration kEtcdLookPause = seconds(10);
+constexpr Duration kEtcdCheckInterval = seconds(10);
 constexpr std::int64_t kEtcdReserveBytes = 16 << 20;
 
 // Reserves disk space for etcd's database, because etcd exits at the first write that fails on a
@@ -48,7 +48,7 @@ struct MasterUpkeep::Round {
   const std::int64_t now = unix_now();
   bool renewed = false;
   std::int64_t backup_at = 0;
-  bool shrunk = false;
+  bool defragmented = false;
   Names failures = {};
 
   void run() {
@@ -57,17 +57,17 @@ struct MasterUpkeep::Round {
     };
     note("certificates",
          options.folder.renew_master(options.record, now).map([&](bool any) { renewed = any; }));
-    if (options.record.has_etcd()) note("etcd", shrink_store());
+    if (options.record.has_etcd()) note("etcd", defragment_store());
     note("backup", back_up());
   }
 
-  Result<void> shrink_store() {
+  Result<void> defragment_store() {
     const auto etcd = EtcdMember::of(options.folder, options.record);
     TRY(etcd);
     const auto status = etcd->status();
     TRY(status);
-    const bool wasteful = status->bytes > std::max(2 * status->used_bytes, kShrunkBytesMin);
-    if (!status->is_full && (!wasteful || !has_turn(*etcd))) return {};
+    const bool wasteful = status->bytes > std::max(2 * status->used_bytes, kDefragmentBytesMin);
+    if (!status->is_full && (!wasteful || !may_defragment(*etcd))) return {};
     // To defragment, etcd writes a second copy of its database, and it can exit if that write
     // fails.
     if (std::cmp_less(DiskRoom::of(options.folder.file("master")).bytes_free,
@@ -75,13 +75,13 @@ struct MasterUpkeep::Round {
       return refuse("the disk is too full to defragment etcd's database");
     TRY(etcd->shrink(*status));
     reserve_space_for_etcd(options.folder);
-    shrunk = true;
+    defragmented = true;
     return {};
   }
 
   // Returns true if this member may defragment its database in the current minute. A member pauses
   // while it defragments, so the members take turns, with one idle minute between two turns.
-  [[nodiscard]] bool has_turn(const EtcdMember& etcd) const {
+  [[nodiscard]] bool may_defragment(const EtcdMember& etcd) const {
     const auto members = etcd.members();
     if (!members || members->empty()) return false;
     const auto slot = static_cast<std::size_t>(now / kUpkeepSeconds) % (2 * members->size());
@@ -109,15 +109,16 @@ struct MasterUpkeep::Round {
     std::filesystem::create_directory(folder, error);
     std::vector<std::int64_t> times;
     for (const auto& file : std::filesystem::directory_iterator(folder, error)) {
-      const auto made = parse_utc(file.path().stem());
-      if (made && file.path().extension() == kBackupSuffix) times.push_back(*made / 1'000'000'000);
+      const auto taken_at = parse_utc(file.path().stem());
+      if (taken_at && file.path().extension() == kBackupSuffix)
+        times.push_back(*taken_at / 1'000'000'000);
     }
-    std::erase_if(times, [&](std::int64_t made) { return made > now; });
+    std::erase_if(times, [&](std::int64_t taken_at) { return taken_at > now; });
     std::ranges::sort(times);
     backup_at = times.empty() ? 0 : times.back();
     if (now < backup_at + kBackupSeconds) return {};
-    const auto path = [&](std::int64_t made) {
-      return folder + utc_text(made * 1'000'000'000) + std::string(kBackupSuffix);
+    const auto path = [&](std::int64_t taken_at) {
+      return folder + utc_text(taken_at * 1'000'000'000) + std::string(kBackupSuffix);
     };
     TRY(save_registry(path(now)));
     backup_at = now;
@@ -129,11 +130,11 @@ struct MasterUpkeep::Round {
 
 MasterUpkeep::MasterUpkeep(Reactor& reactor, EventLog& log, Options options)
     : reactor_(reactor), log_(log), options_(std::move(options)) {
-  reactor_.after(kFirstUpkeep, [this] { look(); });
-  if (options_.record.has_etcd()) look_at_etcd();
+  reactor_.after(kFirstUpkeep, [this] { run_round(); });
+  if (options_.record.has_etcd()) check_etcd();
 }
 
-void MasterUpkeep::look_at_etcd() {
+void MasterUpkeep::check_etcd() {
   const auto version = std::make_shared<std::string>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
@@ -144,25 +145,25 @@ void MasterUpkeep::look_at_etcd() {
       },
       [this, version] {
         if (!version->empty()) etcd_version_ = *version;
-        reactor_.after(etcd_version_.empty() ? seconds(1) : kEtcdLookPause,
-                       [this] { look_at_etcd(); });
+        reactor_.after(etcd_version_.empty() ? seconds(1) : kEtcdCheckInterval,
+                       [this] { check_etcd(); });
       });
 }
 
-void MasterUpkeep::look() {
+void MasterUpkeep::run_round() {
   const auto round = std::make_shared<Round>(Round{options_});
   reactor_.run_in_background(
       Reactor::BackgroundQueue::DiskUsage, [round] { round->run(); },
       [this, round] {
         if (round->renewed) log_.write(LogLevel::Info, "certificate_renewed", {});
-        if (round->shrunk) log_.write(LogLevel::Info, "store_defragmented", {});
+        if (round->defragmented) log_.write(LogLevel::Info, "store_defragmented", {});
         for (const std::string& why : round->failures) {
           if (!has_name(failures_, why))
             log_.write(LogLevel::Error, "upkeep_failed", {{"why", why}});
         }
         failures_ = round->failures;
         backup_at_ = round->backup_at;
-        reactor_.after(seconds(kUpkeepSeconds), [this] { look(); });
+        reactor_.after(seconds(kUpkeepSeconds), [this] { run_round(); });
       });
 }
 

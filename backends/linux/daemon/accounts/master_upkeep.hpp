@@ -37,8 +37,8 @@ class MasterUpkeep {
  private:
   struct Round;
 
-  void look();
-  void look_at_etcd();
+  void run_round();
+  void check_etcd();
 
   Reactor& reactor_;
   EventLog& log_;

@@ -48,7 +48,7 @@ std::shared_ptr<HttpExchange> OpenStreams::watched(const std::string& login,
   return std::make_shared<WatchedExchange>(*this, login, std::move(exchange));
 }
 
-void OpenStreams::cut(const std::function<bool(const std::string& login)>& is_revoked) {
+void OpenStreams::close_revoked(const std::function<bool(const std::string& login)>& is_revoked) {
   std::vector<std::shared_ptr<HttpStream>> ending;
   std::erase_if(streams_, [&](const auto& one) {
     if (!is_revoked(one.first)) return false;

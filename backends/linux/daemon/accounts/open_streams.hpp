@@ -17,7 +17,7 @@ class OpenStreams {
   // OpenStreams object must outlive the wrapper.
   [[nodiscard]] std::shared_ptr<HttpExchange> watched(const std::string& login,
                                                       std::shared_ptr<HttpExchange> exchange);
-  void cut(const std::function<bool(const std::string& login)>& is_revoked);
+  void close_revoked(const std::function<bool(const std::string& login)>& is_revoked);
   // Sets the addresses of the masters. Watched exchanges send them in a header of each response
   // with the status 200, so that command-line clients learn about new masters.
   void set_masters(std::string addresses) { masters_ = std::move(addresses); }

@@ -16,9 +16,9 @@ std::string to_string(const CandidateReport& report) {
   json.key("version").text(report.version);
   json.key("leads").boolean(report.leads);
   json.key("can_write").boolean(report.can_write);
-  json.key("certificate_ended").boolean(report.certificate_ended);
-  json.key("reached").number(report.reached);
-  json.key("obstacle").text(report.obstacle.substr(0, kObstacleBytesMax));
+  json.key("certificate_ended").boolean(report.certificate_expired);
+  json.key("reached").number(report.probing_agents);
+  json.key("obstacle").text(report.wait_reason.substr(0, kObstacleBytesMax));
   json.key("key").number(report.key);
   json.close();
   if (text.ends_with('\n')) text.pop_back();
@@ -31,15 +31,15 @@ std::optional<CandidateReport> parse_candidate_report(const std::string& text) {
   if (parser.parse(text).get(json) != simdjson::SUCCESS) return std::nullopt;
   if (text_in(json, "address").empty()) return std::nullopt;
   const std::int64_t reached = integer_in(json, "reached").value_or(0);
-  return CandidateReport{
-      .address = text_in(json, "address"),
-      .version = text_in(json, "version"),
-      .leads = is_set(json, "leads"),
-      .can_write = is_set(json, "can_write"),
-      .certificate_ended = is_set(json, "certificate_ended"),
-      .reached = static_cast<std::uint32_t>(std::clamp<std::int64_t>(reached, 0, UINT32_MAX)),
-      .obstacle = text_in(json, "obstacle"),
-      .key = static_cast<std::uint32_t>(integer_in(json, "key").value_or(0))};
+  return CandidateReport{.address = text_in(json, "address"),
+                         .version = text_in(json, "version"),
+                         .leads = is_set(json, "leads"),
+                         .can_write = is_set(json, "can_write"),
+                         .certificate_expired = is_set(json, "certificate_ended"),
+                         .probing_agents = static_cast<std::uint32_t>(
+                             std::clamp<std::int64_t>(reached, 0, UINT32_MAX)),
+                         .wait_reason = text_in(json, "obstacle"),
+                         .key = static_cast<std::uint32_t>(integer_in(json, "key").value_or(0))};
 }
 
 }  // namespace meseta

@@ -16,13 +16,13 @@ struct CandidateReport {
   std::string version;
   bool leads = false;
   bool can_write = true;
-  bool certificate_ended = false;
+  bool certificate_expired = false;
   // For a standby master, the number of agents that are asking it for the leader. For a scheduler
   // of services, 1 if it can reach the leading master, and 0 otherwise.
-  std::uint32_t reached = 0;
+  std::uint32_t probing_agents = 0;
   // Why the candidate does not lead, although it is or was next in line. Empty if nothing prevents
   // it.
-  std::string obstacle;
+  std::string wait_reason;
   // The SecretsKey::id() of the candidate's key for secrets. It is 0 if the candidate has no key,
   // or runs a release that does not report the key.
   std::uint32_t key = 0;

@@ -21,7 +21,7 @@ namespace meseta {
 
 class Election {
  public:
-  enum class Tenure : std::uint8_t { Lease, UntilItEnds };
+  enum class Tenure : std::uint8_t { Lease, UntilExit };
 
   // The information that an elected master needs to claim the registry.
   struct Mandate {
@@ -44,7 +44,7 @@ class Election {
     std::function<void()> deposed;
     // Called with the HOST:PORT of another master that is the leader, or with an empty string when
     // the leader is unknown.
-    std::function<void(const std::string& address)> leader_is;
+    std::function<void(const std::string& address)> leader_changed;
     // Called when this master is about to become the leader. Returns a function that does slow
     // work, such as loading the registry, and that may run on any thread. After that work, either
     // `elected` or `deposed` is called.
@@ -52,7 +52,7 @@ class Election {
       return [] {};
     };
     // Returns true if this master, although it is next in line, should let another master lead.
-    std::function<bool()> defers = [] { return false; };
+    std::function<bool()> should_defer = [] { return false; };
   };
 
   Election() = default;
@@ -67,12 +67,12 @@ class Election {
   virtual void resign() = 0;
   // Returns false if this master's lease has expired, so that another master may have replaced it.
   // The leader checks this after each write to the registry, before it reports the write to anyone.
-  [[nodiscard]] virtual bool holds() const = 0;
+  [[nodiscard]] virtual bool has_valid_lease() const = 0;
   // Returns false while this master cannot reach or use ZooKeeper or etcd.
   [[nodiscard]] virtual bool reaches_store() const { return true; }
   // Returns the reason why this master neither leads nor knows a leader, or an empty string if no
   // reason is known.
-  [[nodiscard]] virtual std::string obstacle() const = 0;
+  [[nodiscard]] virtual std::string wait_reason() const = 0;
 
   // Publishes this master's report, which the other candidates see within a second. It may be
   // called before run().

@@ -32,93 +32,94 @@ bool has_entry(const std::vector<Coordinator::ElectionEntry>& election_entries,
 
 }  // namespace
 
-void ElectionKeeper::Desk::ring() {
-  rung = true;
-  bell.notify_all();
+void ElectionKeeper::SharedState::wake() {
+  woken = true;
+  wakeup.notify_all();
 }
 
 Result<std::unique_ptr<ElectionKeeper>> ElectionKeeper::of(const StoreAccess& access) {
   std::unique_ptr<ElectionKeeper> keeper(new ElectionKeeper(access.session_timeout));
-  auto store = Coordinator::of(access, [desk = keeper->desk_] {
+  auto store = Coordinator::of(access, [desk = keeper->shared_] {
     const std::lock_guard lock(desk->mutex);
-    desk->ring();
+    desk->wake();
   });
   TRY(store);
   keeper->store_ = *std::move(store);
   return keeper;
 }
 
-Result<void> ElectionKeeper::start(std::string info, Objection objection,
+Result<void> ElectionKeeper::start(std::string info, HeadCheck objection,
                                    std::function<void()> has_seen) {
   info_ = std::move(info);
-  objection_ = std::move(objection);
-  const Sight first = round();
-  if (first.barred) return refuse(first.trouble);
-  thread_ = std::thread([this, first, has_seen = std::move(has_seen)] { keep(first, has_seen); });
+  head_check_ = std::move(objection);
+  const Snapshot first = round();
+  if (first.barred) return refuse(first.problem);
+  thread_ =
+      std::thread([this, first, has_seen = std::move(has_seen)] { run_rounds(first, has_seen); });
   return {};
 }
 
-std::optional<ElectionKeeper::Sight> ElectionKeeper::take() {
-  const std::lock_guard lock(desk_->mutex);
-  return std::exchange(desk_->untaken, std::nullopt);
+std::optional<ElectionKeeper::Snapshot> ElectionKeeper::take_snapshot() {
+  const std::lock_guard lock(shared_->mutex);
+  return std::exchange(shared_->pending, std::nullopt);
 }
 
 void ElectionKeeper::set_report(std::string report) {
-  const std::lock_guard lock(desk_->mutex);
-  if (desk_->report == report) return;
-  desk_->report = std::move(report);
-  desk_->ring();
+  const std::lock_guard lock(shared_->mutex);
+  if (shared_->report == report) return;
+  shared_->report = std::move(report);
+  shared_->wake();
 }
 
-void ElectionKeeper::give_up(const std::string& token) {
-  const std::lock_guard lock(desk_->mutex);
-  desk_->given_up = token;
-  desk_->ring();
+void ElectionKeeper::abandon_entry(const std::string& token) {
+  const std::lock_guard lock(shared_->mutex);
+  shared_->abandoned_token = token;
+  shared_->wake();
 }
 
 void ElectionKeeper::stop() {
   if (!thread_.joinable()) return;
-  std::unique_lock lock(desk_->mutex);
-  desk_->stopping = true;
-  desk_->ring();
+  std::unique_lock lock(shared_->mutex);
+  shared_->stopping = true;
+  shared_->wake();
   lock.unlock();
   thread_.join();
 }
 
-void ElectionKeeper::keep(Sight sight, const std::function<void()>& has_seen) {
+void ElectionKeeper::run_rounds(Snapshot sight, const std::function<void()>& has_seen) {
   for (;; sight = round()) {
     const bool urgent = !sight.election_entries && !token_.empty();
     const Duration pause =
         urgent ? kPauseAfterError : std::min(timeout_ / kRoundsInTimeout, kRoundIntervalMax);
-    std::unique_lock lock(desk_->mutex);
-    if (!std::exchange(desk_->untaken, sight)) {
-      desk_->untaken_since = lease_clock();
+    std::unique_lock lock(shared_->mutex);
+    if (!std::exchange(shared_->pending, sight)) {
+      shared_->pending_since = lease_clock();
       has_seen();
     }
     // After a failed round, ignore the store's change notifications and wait for the whole pause. A
     // new session also causes a notification, so reacting to them would cause a busy loop.
-    desk_->bell.wait_for(lock, std::chrono::nanoseconds(pause.ns), [&] {
-      return desk_->stopping || (desk_->rung && sight.election_entries);
+    shared_->wakeup.wait_for(lock, std::chrono::nanoseconds(pause.ns), [&] {
+      return shared_->stopping || (shared_->woken && sight.election_entries);
     });
-    desk_->rung = false;
-    if (desk_->stopping) break;
+    shared_->woken = false;
+    if (shared_->stopping) break;
   }
   leave_election();
 }
 
-ElectionKeeper::Sight ElectionKeeper::round() {
+ElectionKeeper::Snapshot ElectionKeeper::round() {
   const Time now = lease_clock();
   const Duration lease = timeout_ - timeout_ / kRoundsInTimeout;
-  std::unique_lock lock(desk_->mutex);
-  const std::string report = desk_->report;
-  const bool hangs = desk_->untaken && now - desk_->untaken_since > lease;
-  const bool given_up = !token_.empty() && desk_->given_up == token_;
+  std::unique_lock lock(shared_->mutex);
+  const std::string report = shared_->report;
+  const bool hangs = shared_->pending && now - shared_->pending_since > lease;
+  const bool given_up = !token_.empty() && shared_->abandoned_token == token_;
   lock.unlock();
   if (hangs || given_up) pause_ends_at_ = now + kPauseWithoutEntry;
   if (hangs || given_up || now - confirmed_at_ > timeout_) leave_election();
 
-  Sight sight;
-  if (auto looked = look(sight, report); !looked) sight.trouble = looked.error().message;
+  Snapshot sight;
+  if (auto looked = poll_store(sight, report); !looked) sight.problem = looked.error().message;
   if (sight.barred) leave_election();
   sight.token = token_;
   sight.valid_until = confirmed_at_ + timeout_ - timeout_ / kRoundsInTimeout;
@@ -128,10 +129,10 @@ ElectionKeeper::Sight ElectionKeeper::round() {
 // Renews this master's entry, or creates one, and reads all entries into `sight`. The renewal
 // counts only if the read after it succeeds, because an etcd server that is cut off from its
 // cluster can still renew a lease.
-Result<void> ElectionKeeper::look(Sight& sight, const std::string& report) {
+Result<void> ElectionKeeper::poll_store(Snapshot& sight, const std::string& report) {
   const auto head = store_->head();
   TRY(head);
-  if (auto admitted = objection_(*head); !admitted) {
+  if (auto admitted = head_check_(*head); !admitted) {
     sight.barred = true;
     return admitted;
   }
@@ -150,12 +151,12 @@ Result<void> ElectionKeeper::look(Sight& sight, const std::string& report) {
   confirmed_at_ = begun;
   // An entry without a token belongs to a Mesos master. Report that but stay in the election,
   // because leaving could make the Mesos master the leader.
-  if (has_entry(*election_entries, "")) sight.trouble = kMastersOfMesos;
+  if (has_entry(*election_entries, "")) sight.problem = kMastersOfMesos;
   sight.election_entries = *std::move(election_entries);
   return {};
 }
 
-Result<void> ElectionKeeper::enter_election(Sight& sight) {
+Result<void> ElectionKeeper::enter_election(Snapshot& sight) {
   const auto election_entries = store_->election_entries();
   TRY(election_entries);
   sight.barred = has_entry(*election_entries, "");

@@ -57,13 +57,13 @@ struct FolderElection::Renewal {
 // the steps matters. A leader first writes its lease and then looks for a later lock file, while
 // this master first creates the later lock file and then reads the lease in the earlier file. So at
 // least one of the two masters notices the other.
-Result<FolderElection::Sight> FolderElection::look(const std::string& folder, std::uint32_t number,
-                                                   bool patient) {
+Result<FolderElection::Snapshot> FolderElection::read_folder(const std::string& folder,
+                                                             std::uint32_t number, bool patient) {
   const std::string path = leader_lock_path(folder, number);
-  Sight sight{.from = lease_clock(),
-              .number = number,
-              .lease = read_lease(path),
-              .leader = read_leader(folder)};
+  Snapshot sight{.from = lease_clock(),
+                 .number = number,
+                 .lease = read_lease(path),
+                 .leader = read_leader(folder)};
   auto lock = try_lock(path, patient);
   TRY(lock);
   sight.lock = *std::move(lock);
@@ -75,7 +75,7 @@ Result<FolderElection::Sight> FolderElection::look(const std::string& folder, st
 
 Result<std::unique_ptr<FolderElection>> FolderElection::enter(Reactor& reactor, EventLog& log,
                                                               std::string folder, Options options) {
-  auto sight = look(folder, latest_leader_lock(folder), !options.standby);
+  auto sight = read_folder(folder, latest_leader_lock(folder), !options.standby);
   TRY(sight);
   if (!sight->lock && !options.standby) {
     return refuse(
@@ -85,7 +85,7 @@ Result<std::unique_ptr<FolderElection>> FolderElection::enter(Reactor& reactor, 
   std::unique_ptr<FolderElection> election(
       new FolderElection(reactor, log, std::move(folder), options));
   election->first_seen_ = sight->leader;
-  if (sight->lock) election->take(*std::move(sight));
+  if (sight->lock) election->adopt_lock(*std::move(sight));
   return election;
 }
 
@@ -106,8 +106,8 @@ void FolderElection::report(const CandidateReport& own) {
   if (options_.standby) roster_.report(own);
 }
 
-std::string FolderElection::obstacle() const {
-  if (!trouble_.empty()) return trouble_;
+std::string FolderElection::wait_reason() const {
+  if (!problem_.empty()) return problem_;
   if (!latest_error_.empty()) return latest_error_;
   if (preparation_ != Preparation::None) return "this master is loading the registry";
   const bool waits = lock_ && lease_clock() < leads_from_;
@@ -144,7 +144,7 @@ void FolderElection::check_after(Duration span) {
 // Takes the next step of the election. Files are accessed in the background, because a remote file
 // system can be slow.
 void FolderElection::check() {
-  if (!lock_) return look_again(std::nullopt);
+  if (!lock_) return start_read(std::nullopt);
   if (preparation_ == Preparation::Done) return try_to_lead();
   if (!leads_ && preparation_ == Preparation::None && lease_clock() >= leads_from_)
     return prepare();
@@ -176,54 +176,55 @@ void FolderElection::prepare() {
                              });
 }
 
-void FolderElection::look_again(std::optional<std::uint32_t> number) {
-  auto sight = std::make_shared<Sight>();
+void FolderElection::start_read(std::optional<std::uint32_t> number) {
+  auto sight = std::make_shared<Snapshot>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
       [sight, folder = folder_, number] {
         const std::uint32_t wanted = number ? *number : latest_leader_lock(folder);
-        auto found = look(folder, wanted, false);
-        *sight = found ? *std::move(found) : Sight{.trouble = found.error().message};
+        auto found = read_folder(folder, wanted, false);
+        *sight = found ? *std::move(found) : Snapshot{.problem = found.error().message};
       },
       [this, sight, check = checks_] {
-        if (check == checks_) seen(std::move(*sight));
+        if (check == checks_) on_snapshot(std::move(*sight));
       });
 }
 
-void FolderElection::seen(Sight sight) {
-  trouble_ = sight.trouble;
-  const bool vacant = sight.lock || hangs(sight);
+void FolderElection::on_snapshot(Snapshot sight) {
+  problem_ = sight.problem;
+  const bool vacant = sight.lock || is_leader_hung(sight);
   set_leader(vacant ? "" : sight.leader);
-  if (!vacant || preparation_ != Preparation::None || callbacks_.defers()) {
+  if (!vacant || preparation_ != Preparation::None || callbacks_.should_defer()) {
     return check_after(kStandbyInterval);
   }
   if (sight.lock) {
-    take(std::move(sight));
+    adopt_lock(std::move(sight));
     return check();
   }
   log_.write(LogLevel::Warning, "leader_hangs", {{"leader", sight.leader}});
-  look_again(sight.number + 1);
+  start_read(sight.number + 1);
 }
 
 // Returns true if the leader's lease has not changed for longer than its timeout allows. The time
 // is measured from the end of the read that saw the last change to the start of this read, because
 // this process may itself have hung during a read.
-bool FolderElection::hangs(const Sight& sight) {
+bool FolderElection::is_leader_hung(const Snapshot& sight) {
   if (sight.lease != lease_ || sight.number != number_) {
     lease_ = sight.lease;
     number_ = sight.number;
     changed_at_ = sight.to;
   }
-  return lease_ && sight.from - changed_at_ > patience(lease_->timeout);
+  return lease_ && sight.from - changed_at_ > expiry_wait(lease_->timeout);
 }
 
-void FolderElection::take(Sight sight) {
+void FolderElection::adopt_lock(Snapshot sight) {
   lock_ = std::move(sight.lock);
   number_ = sight.number;
   const bool free = number_ == 0 || (sight.lease && sight.lease->leads);
   leads_from_ = lease_clock();
   if (!free) {
-    leads_from_ = leads_from_ + patience(sight.earlier ? sight.earlier->timeout : options_.timeout);
+    leads_from_ =
+        leads_from_ + expiry_wait(sight.earlier ? sight.earlier->timeout : options_.timeout);
   }
   lease_ =
       Lease{.timeout = options_.timeout, .renewals = sight.lease ? sight.lease->renewals + 1 : 1};
@@ -243,14 +244,14 @@ void FolderElection::renew() {
       },
       [this, renewal, check = checks_] {
         renewing_ = false;
-        if (check == checks_) renewed(*renewal);
+        if (check == checks_) on_renewed(*renewal);
       });
 }
 
-void FolderElection::renewed(const Renewal& renewal) {
+void FolderElection::on_renewed(const Renewal& renewal) {
   // Also check the file `leader`, because a remote file system can lose a lock without notice.
   const bool other_leads = leads_ && !renewal.leader.empty() && renewal.leader != address_;
-  if (renewal.replaced || other_leads || !holds()) return leads_ ? resign() : release();
+  if (renewal.replaced || other_leads || !has_valid_lease()) return leads_ ? resign() : release();
   if (ends_at_ && renewal.written) ends_at_ = renewal.begun + options_.timeout;
   if (preparation_ == Preparation::Done) return try_to_lead();
   check_after(std::min(kLeaderInterval, options_.timeout / kRenewals));
@@ -263,7 +264,7 @@ void FolderElection::set_leader(const std::string& leader) {
   if (other == leader_) return;
   leader_ = other;
   if (!other.empty()) log_.write(LogLevel::Info, "standing_by", {{"leader", other}});
-  callbacks_.leader_is(other);
+  callbacks_.leader_changed(other);
 }
 
 Result<void> FolderElection::lead() {

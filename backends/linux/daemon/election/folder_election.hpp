@@ -43,14 +43,16 @@ class FolderElection final : public Election {
 
   [[nodiscard]] Result<void> run(std::string address, Callbacks callbacks) override;
   void resign() override;
-  [[nodiscard]] bool holds() const override { return !ends_at_ || lease_clock() < *ends_at_; }
-  [[nodiscard]] std::string obstacle() const override;
+  [[nodiscard]] bool has_valid_lease() const override {
+    return !ends_at_ || lease_clock() < *ends_at_;
+  }
+  [[nodiscard]] std::string wait_reason() const override;
   void report(const CandidateReport& own) override;
   [[nodiscard]] std::vector<CandidateReport> others() const override { return roster_.others(); }
 
  private:
   // The state of the folder, as a standby master has read it.
-  struct Sight {
+  struct Snapshot {
     Time from;  // The folder was read between the times `from` and `to`.
     Time to;
     std::uint32_t number = 0;  // The number of the lock file that was read.
@@ -59,7 +61,7 @@ class FolderElection final : public Election {
     std::optional<Lease> earlier;  // The lease in the previous lock file, if there is one.
     // The leader's address. Empty unless another master holds the lock and may already lead.
     std::string leader;
-    std::string trouble;
+    std::string problem;
   };
   struct Renewal;
   enum class Preparation : std::uint8_t { None, Running, Done };
@@ -67,18 +69,18 @@ class FolderElection final : public Election {
   FolderElection(Reactor& reactor, EventLog& log, std::string folder, Options options)
       : reactor_(reactor), log_(log), folder_(std::move(folder)), options_(options) {}
 
-  [[nodiscard]] static Result<Sight> look(const std::string& folder, std::uint32_t number,
-                                          bool patient);
+  [[nodiscard]] static Result<Snapshot> read_folder(const std::string& folder, std::uint32_t number,
+                                                    bool patient);
   void check_after(Duration span);
   void check();
   // Reads the folder in the background, and tries to take the lock file with this `number`, or the
   // latest lock file if `number` is nullopt.
-  void look_again(std::optional<std::uint32_t> number);
-  void seen(Sight sight);
-  [[nodiscard]] bool hangs(const Sight& sight);
-  void take(Sight sight);
+  void start_read(std::optional<std::uint32_t> number);
+  void on_snapshot(Snapshot sight);
+  [[nodiscard]] bool is_leader_hung(const Snapshot& sight);
+  void adopt_lock(Snapshot sight);
   void renew();
-  void renewed(const Renewal& renewal);
+  void on_renewed(const Renewal& renewal);
   void set_leader(const std::string& leader);
   [[nodiscard]] Result<void> lead();
   [[nodiscard]] Result<void> begin_lease(Tenure tenure);
@@ -113,7 +115,7 @@ class FolderElection final : public Election {
   // The time at which the lease in the watched lock file was last seen to change.
   Time changed_at_;
   std::string first_seen_;  // The leader's address as it was read before run() was called.
-  std::string trouble_;     // The latest error in reading the folder, or empty.
+  std::string problem_;     // The latest error in reading the folder, or empty.
   // The reason why this master's latest attempt to lead failed, or empty.
   std::string latest_error_;
   std::uint64_t checks_ = 0;

@@ -48,6 +48,6 @@ struct Lease {
 [[nodiscard]] Time lease_clock();
 // Returns how long another master waits for a lease with this timeout to expire. The extra time
 // allows the speeds of the masters' clocks to differ by a tenth.
-[[nodiscard]] inline Duration patience(Duration timeout) { return timeout + timeout / 8; }
+[[nodiscard]] inline Duration expiry_wait(Duration timeout) { return timeout + timeout / 8; }
 
 }  // namespace meseta

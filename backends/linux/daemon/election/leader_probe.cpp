@@ -10,10 +10,10 @@ void LeaderProbe::follow(const std::string& address) {
   if (std::exchange(address_, address) == address) return;
   ++followed_;
   answered_ = ended_ = false;
-  if (!address.empty()) ask();
+  if (!address.empty()) probe();
 }
 
-void LeaderProbe::ask() {
+void LeaderProbe::probe() {
   const AsyncGet request{.address = address_,
                          .target = "/healthz",
                          .caller = caller_,
@@ -24,7 +24,7 @@ void LeaderProbe::ask() {
     answered_ = answered_ || answer;
     ended_ = answered_ && failed_as(answer, ErrorKind::ConnectionRefused);
     reactor_.after(milliseconds(500), [this, followed] {
-      if (followed == followed_) ask();
+      if (followed == followed_) probe();
     });
   });
 }

@@ -26,7 +26,7 @@ class LeaderProbe {
   [[nodiscard]] bool has_ended() const { return ended_; }
 
  private:
-  void ask();
+  void probe();
 
   Reactor& reactor_;
   Caller caller_;

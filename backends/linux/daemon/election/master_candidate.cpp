@@ -18,8 +18,8 @@ constexpr std::int64_t kDeferredTimeoutsMax = 4;
 
 MasterFitness fitness_in(const CandidateReport& report) {
   return {.can_write = report.can_write,
-          .certificate_expired = report.certificate_ended,
-          .agents = report.reached};
+          .certificate_expired = report.certificate_expired,
+          .agents = report.probing_agents};
 }
 
 }  // namespace
@@ -31,7 +31,7 @@ MasterCandidate::MasterCandidate(Reactor& reactor, EventLog& log, const Master& 
       master_(master),
       election_(election),
       options_(std::move(options)),
-      writes_(std::make_shared<WriteWatch>(options_.timeout)) {
+      writes_(std::make_shared<RegistryWriteMonitor>(options_.timeout)) {
   if (alone()) return;
   // With an election in a folder, the first master becomes the leader before the reactor runs, so
   // delay its first report until then. A standby would mistake an earlier report, which says that
@@ -47,25 +47,27 @@ void MasterCandidate::note_agent_probe(const std::string& process) {
   if (!alone()) agent_probes_.add(process, lease_clock());
 }
 
-CandidateReport MasterCandidate::own() const {
+CandidateReport MasterCandidate::own_report() const {
   const bool leads = master_.leading();
-  const std::string trouble = writes_->trouble();
+  const std::string trouble = writes_->problem();
   return {.address = options_.address,
           .version = MESETA_VERSION,
           .leads = leads,
           .can_write = trouble.empty(),
-          .certificate_ended = options_.tls && options_.tls->has_ended(),
-          .reached = leads ? 0 : agents_asking_,
-          .obstacle = leads || !other_.empty() || !trouble.empty() ? trouble : election_.obstacle(),
+          .certificate_expired = options_.tls && options_.tls->has_ended(),
+          .probing_agents = leads ? 0 : agents_asking_,
+          .wait_reason = leads || !other_leader_.empty() || !trouble.empty()
+                             ? trouble
+                             : election_.wait_reason(),
           .key = key_};
 }
 
 void MasterCandidate::review() {
   reactor_.after(kReviewInterval, [this] { review(); });
-  if (!election_.holds()) election_.resign();
+  if (!election_.has_valid_lease()) election_.resign();
   agents_asking_ = agent_probes_.count_since(
       lease_clock() - std::clamp(options_.timeout / 2, kAgentProbeLifeMin, kAgentProbeLifeMax));
-  const CandidateReport report = own();
+  const CandidateReport report = own_report();
   election_.report(report);
   if (!leader().empty()) defers_since_.reset();
   if (report.leads) consider_handover(report);
@@ -96,15 +98,15 @@ void MasterCandidate::consider_handover(const CandidateReport& own) {
   // certificate.
   if (reason == Handover::Reason::CertificateEnded && now - no_reason_at_ < seconds(1)) return;
   const std::string why =
-      std::string(describe(*reason)) + (own.can_write ? "" : ": " + own.obstacle);
+      std::string(describe(*reason)) + (own.can_write ? "" : ": " + own.wait_reason);
   log_.write(LogLevel::Warning, "handing_over", {{"why", why}});
   election_.resign();
 }
 
 // Returns true if this master should let a fitter master lead first. It defers only for a limited
 // time, because the other master may never manage to become the leader.
-bool MasterCandidate::defers() {
-  if (!Handover::should_defer(fitness_in(own()), standbys())) return false;
+bool MasterCandidate::should_defer() {
+  if (!Handover::should_defer(fitness_in(own_report()), standbys())) return false;
   if (!defers_since_) defers_since_ = lease_clock();
   return lease_clock() - *defers_since_ < options_.timeout * kDeferredTimeoutsMax;
 }
@@ -112,22 +114,23 @@ bool MasterCandidate::defers() {
 std::string MasterCandidate::leader() const {
   if (master_.leading()) return options_.address;
   for (const CandidateReport& report : election_.others()) {
-    if (report.address == other_ && report.current && !report.leads) return "";
+    if (report.address == other_leader_ && report.current && !report.leads) return "";
   }
-  return other_;
+  return other_leader_;
 }
 
 std::string MasterCandidate::why_no_leader() const {
   if (!leader().empty()) return "";
-  if (std::string own = election_.obstacle(); !own.empty() && other_.empty()) return own;
+  if (std::string own = election_.wait_reason(); !own.empty() && other_leader_.empty()) return own;
   for (const CandidateReport& report : election_.others()) {
-    if (report.current && !report.obstacle.empty()) return report.address + ": " + report.obstacle;
+    if (report.current && !report.wait_reason.empty())
+      return report.address + ": " + report.wait_reason;
   }
-  const std::string trouble = writes_->trouble();
+  const std::string trouble = writes_->problem();
   return trouble.empty() ? "an election is in progress" : trouble;
 }
 
-std::string MasterCandidate::key_obstacle() const {
+std::string MasterCandidate::key_problem() const {
   if (alone()) return "";
   if (key_ == 0) return "the leader has no key for secrets";
   for (const CandidateReport& report : election_.others()) {
@@ -140,7 +143,7 @@ std::string MasterCandidate::key_obstacle() const {
 
 HttpResponse MasterCandidate::page() const {
   std::vector<CandidateReport> masters = election_.others();
-  masters.push_back(own());
+  masters.push_back(own_report());
   return masters_page(std::move(masters), leader(), why_no_leader());
 }
 

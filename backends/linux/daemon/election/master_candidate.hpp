@@ -34,16 +34,16 @@ class MasterCandidate {
   MasterCandidate(Reactor& reactor, EventLog& log, const Master& master, Election& election,
                   Options options);
 
-  void set_leader(const std::string& other) { other_ = other; }
+  void set_leader(const std::string& other) { other_leader_ = other; }
   // Sets the id of this master's key for secrets, which is published as CandidateReport::key.
   void set_key(std::uint32_t id) { key_ = id; }
   void note_agent_probe(const std::string& process);
   [[nodiscard]] bool alone() const { return options_.alone; }
-  [[nodiscard]] const std::shared_ptr<WriteWatch>& writes() const { return writes_; }
-  [[nodiscard]] bool defers();
+  [[nodiscard]] const std::shared_ptr<RegistryWriteMonitor>& writes() const { return writes_; }
+  [[nodiscard]] bool should_defer();
 
   // Returns the address of another master that leads or is about to lead, or an empty string.
-  [[nodiscard]] const std::string& other() const { return other_; }
+  [[nodiscard]] const std::string& other_leader() const { return other_leader_; }
   // Returns the address of the leader, which may be this master, or an empty string if there is
   // none.
   [[nodiscard]] std::string leader() const;
@@ -51,21 +51,21 @@ class MasterCandidate {
   [[nodiscard]] std::string why_no_leader() const;
   // Returns a message that names a master that is not known to have the same key for secrets as
   // this master. Returns an empty string if all masters have the same key.
-  [[nodiscard]] std::string key_obstacle() const;
+  [[nodiscard]] std::string key_problem() const;
   [[nodiscard]] HttpResponse page() const;
 
  private:
   void review();
   void consider_handover(const CandidateReport& own);
   [[nodiscard]] std::vector<MasterFitness> standbys() const;
-  [[nodiscard]] CandidateReport own() const;
+  [[nodiscard]] CandidateReport own_report() const;
 
   Reactor& reactor_;
   EventLog& log_;
   const Master& master_;
   Election& election_;
   Options options_;
-  std::shared_ptr<WriteWatch> writes_;
+  std::shared_ptr<RegistryWriteMonitor> writes_;
   Handover handover_{options_.timeout};
   Epoch epoch_;  // The latest epoch whose election was reported to `handover_`.
   std::optional<Time> defers_since_;
@@ -74,7 +74,7 @@ class MasterCandidate {
   AgentProbes agent_probes_;
   std::uint32_t agents_asking_ = 0;
   std::uint32_t key_ = 0;
-  std::string other_;
+  std::string other_leader_;
 };
 
 }  // namespace meseta

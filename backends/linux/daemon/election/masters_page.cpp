@@ -31,9 +31,9 @@ HttpResponse masters_page(std::vector<CandidateReport> masters, const std::strin
     json.key("role").text(is_leader(master) ? "leader" : other);
     text_or_null("version", master.version);
     json.key("can_write").boolean(master.can_write);
-    json.key("certificate_ended").boolean(master.certificate_ended);
-    json.key("agents_asking").number(master.reached);
-    text_or_null("obstacle", master.obstacle);
+    json.key("certificate_ended").boolean(master.certificate_expired);
+    json.key("agents_asking").number(master.probing_agents);
+    text_or_null("obstacle", master.wait_reason);
     json.close();
   }
   json.close();

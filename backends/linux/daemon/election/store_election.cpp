@@ -9,8 +9,8 @@ namespace meseta {
 Result<void> StoreElection::run(std::string address, Callbacks callbacks) {
   address_ = std::move(address);
   callbacks_ = std::move(callbacks);
-  const auto started = keeper_.start(options_.info, options_.objection,
-                                     [this] { reactor_.post([this] { take_sight(); }); });
+  const auto started = keeper_.start(options_.info, options_.head_check,
+                                     [this] { reactor_.post([this] { apply_snapshot(); }); });
   if (!started) return refuse(options_.place + ": " + started.error().message);
   watch_lease();
   return {};
@@ -20,28 +20,28 @@ Result<void> StoreElection::run(std::string address, Callbacks callbacks) {
 // nothing while it waits for the store.
 void StoreElection::watch_lease() {
   reactor_.after(milliseconds(100), [this] {
-    take_sight();
+    apply_snapshot();
     watch_lease();
   });
 }
 
-void StoreElection::take_sight() {
-  if (auto sight = keeper_.take()) {
+void StoreElection::apply_snapshot() {
+  if (auto sight = keeper_.take_snapshot()) {
     token_ = sight->token;
     if (sight->election_entries) {
       election_entries_ = *std::move(sight->election_entries);
       valid_until_ = sight->valid_until;
       read_reports();
     }
-    set_trouble(sight->trouble);
+    set_problem(sight->problem);
   }
   if (!election_entries_.empty() && lease_clock() >= valid_until_) {
     election_entries_.clear();
     first_.clear();
     for (CandidateReport& other : others_) other.current = false;
-    if (trouble_.empty()) set_trouble("no answer within the session timeout");
+    if (problem_.empty()) set_problem("no answer within the session timeout");
   }
-  act();
+  update_role();
 }
 
 // Extracts the other masters' reports from the election entries. If two entries have the same
@@ -64,12 +64,12 @@ bool StoreElection::is_first() const {
          election_entries_.front().token == token_ && lease_clock() < valid_until_;
 }
 
-bool StoreElection::holds() const {
+bool StoreElection::has_valid_lease() const {
   return role_ != Role::Leader || (is_first() && token_ == used_token_);
 }
 
-void StoreElection::act() {
-  if (!holds()) resign();
+void StoreElection::update_role() {
+  if (!has_valid_lease()) resign();
   // An entry with this master's own address never names another leader, but it can belong to an
   // earlier process of this master.
   const std::string other = first_ == address_ || !is_address(first_) ? "" : first_;
@@ -77,7 +77,7 @@ void StoreElection::act() {
   set_leader(probe_.has_ended() ? "" : other);
   if (role_ != Role::Standby || !is_first() || token_ == used_token_) return;
   used_token_ = token_;
-  if (callbacks_.defers()) return keeper_.give_up(token_);
+  if (callbacks_.should_defer()) return keeper_.abandon_entry(token_);
   prepare();
 }
 
@@ -85,12 +85,12 @@ void StoreElection::prepare() {
   role_ = Role::Preparing;
   reactor_.run_in_background(Reactor::BackgroundQueue::Store,
                              callbacks_.prepare({.election_entry = token_}),
-                             [this] { prepared(); });
+                             [this] { on_prepared(); });
 }
 
-void StoreElection::prepared() {
+void StoreElection::on_prepared() {
   role_ = Role::Leader;
-  if (!holds()) return resign();
+  if (!has_valid_lease()) return resign();
   const auto led = callbacks_.elected();
   if (led) return latest_error_.clear();
   const std::string& why = led.error().message;
@@ -104,27 +104,27 @@ void StoreElection::resign() {
   if (role_ != Role::Leader) return;
   role_ = Role::Standby;
   callbacks_.deposed();
-  keeper_.give_up(used_token_);
+  keeper_.abandon_entry(used_token_);
 }
 
 void StoreElection::set_leader(const std::string& other) {
   if (std::exchange(leader_, other) == other) return;
   if (!other.empty()) log_.write(LogLevel::Info, "standing_by", {{"leader", other}});
-  callbacks_.leader_is(other);
+  callbacks_.leader_changed(other);
 }
 
 // Logs when the store becomes unavailable or available. Only the first error of an outage is
 // logged, because the later errors just name one server after another.
-void StoreElection::set_trouble(const std::string& trouble) {
-  if (std::exchange(trouble_, trouble).empty() == trouble.empty()) return;
+void StoreElection::set_problem(const std::string& trouble) {
+  if (std::exchange(problem_, trouble).empty() == trouble.empty()) return;
   if (trouble.empty()) {
     return log_.write(LogLevel::Info, "store_available", {{"store", options_.place}});
   }
   log_.write(LogLevel::Error, "store_unavailable", {{"store", options_.place}, {"why", trouble}});
 }
 
-std::string StoreElection::obstacle() const {
-  if (!trouble_.empty()) return options_.place + ": " + trouble_;
+std::string StoreElection::wait_reason() const {
+  if (!problem_.empty()) return options_.place + ": " + problem_;
   const bool was_own = first_ == address_ && !election_entries_.empty() &&
                        election_entries_.front().token != token_ &&
                        election_entries_.front().token != used_token_;

@@ -24,7 +24,7 @@ class StoreElection final : public Election {
   struct Options {
     std::string place;  // The name of the store in log lines and error messages.
     std::string info;
-    ElectionKeeper::Objection objection;
+    ElectionKeeper::HeadCheck head_check;
     std::shared_ptr<const Tls> tls;  // The TLS settings for connections to the other masters.
   };
 
@@ -33,9 +33,9 @@ class StoreElection final : public Election {
 
   [[nodiscard]] Result<void> run(std::string address, Callbacks callbacks) override;
   void resign() override;
-  [[nodiscard]] bool holds() const override;
-  [[nodiscard]] bool reaches_store() const override { return trouble_.empty(); }
-  [[nodiscard]] std::string obstacle() const override;
+  [[nodiscard]] bool has_valid_lease() const override;
+  [[nodiscard]] bool reaches_store() const override { return problem_.empty(); }
+  [[nodiscard]] std::string wait_reason() const override;
   void report(const CandidateReport& own) override { keeper_.set_report(to_string(own)); }
   [[nodiscard]] std::vector<CandidateReport> others() const override { return others_; }
 
@@ -43,14 +43,14 @@ class StoreElection final : public Election {
   enum class Role : std::uint8_t { Standby, Preparing, Leader };
 
   void watch_lease();
-  void take_sight();
+  void apply_snapshot();
   void read_reports();
-  void act();
+  void update_role();
   [[nodiscard]] bool is_first() const;
   void prepare();
-  void prepared();
+  void on_prepared();
   void set_leader(const std::string& other);
-  void set_trouble(const std::string& trouble);
+  void set_problem(const std::string& trouble);
 
   Reactor& reactor_;
   EventLog& log_;
@@ -70,7 +70,7 @@ class StoreElection final : public Election {
   Time valid_until_;  // The time until which `election_entries_` can be trusted.
   // The address of the leader if that is another master, or empty if it is not known.
   std::string leader_;
-  std::string trouble_;  // The current problem with the store, or empty.
+  std::string problem_;  // The current problem with the store, or empty.
   // The reason why this master's latest attempt to lead failed, or empty.
   std::string latest_error_;
 };

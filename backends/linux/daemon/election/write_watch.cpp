@@ -10,12 +10,13 @@ namespace meseta {
 
 namespace {
 
-constexpr std::int64_t kDoubtGrowth = 4;
-constexpr std::int64_t kDoubtTimeoutsMax = 64;
+constexpr std::int64_t kBackoffGrowth = 4;
+constexpr std::int64_t kBackoffTimeoutsMax = 64;
 
 class WatchedRegistry final : public RecordSink {
  public:
-  WatchedRegistry(std::shared_ptr<RecordSink> registry, std::shared_ptr<WriteWatch> writes)
+  WatchedRegistry(std::shared_ptr<RecordSink> registry,
+                  std::shared_ptr<RegistryWriteMonitor> writes)
       : registry_(std::move(registry)), writes_(std::move(writes)) {}
 
   Result<void> append(std::span<const std::string> records, Epoch epoch) override {
@@ -36,23 +37,23 @@ class WatchedRegistry final : public RecordSink {
 
  private:
   std::shared_ptr<RecordSink> registry_;
-  std::shared_ptr<WriteWatch> writes_;
+  std::shared_ptr<RegistryWriteMonitor> writes_;
   std::atomic<bool> abandoned_ = false;
 };
 
 }  // namespace
 
-std::shared_ptr<RecordSink> WriteWatch::claimed(std::shared_ptr<RecordSink> registry,
-                                                std::weak_ptr<const void> lock) {
+std::shared_ptr<RecordSink> RegistryWriteMonitor::on_claimed(std::shared_ptr<RecordSink> registry,
+                                                             std::weak_ptr<const void> lock) {
   const std::lock_guard guard(mutex_);
   lock_ = std::move(lock);
   ++claims_;
   begun_.clear();
-  doubted_until_ = {};
+  backoff_until_ = {};
   return std::make_shared<WatchedRegistry>(std::move(registry), shared_from_this());
 }
 
-Result<void> WriteWatch::watch(const std::function<Result<void>()>& write) {
+Result<void> RegistryWriteMonitor::watch(const std::function<Result<void>()>& write) {
   std::unique_lock guard(mutex_);
   const std::shared_ptr<const void> kept = lock_.lock();
   const std::uint64_t claim = claims_;
@@ -62,32 +63,32 @@ Result<void> WriteWatch::watch(const std::function<Result<void>()>& write) {
   guard.lock();
   if (claim != claims_) return written;
   begun_.erase(begun);
-  if (written) doubt_ = timeout_;
+  if (written) backoff_ = timeout_;
   guard.unlock();
-  if (!written) failed(written.error().message);
+  if (!written) record_failure(written.error().message);
   return written;
 }
 
 // Records a failed write. A failure while the master already counts as unable to write does not
 // lengthen the next such period, because a master without a competitor retries each second.
-void WriteWatch::failed(const std::string& why) {
+void RegistryWriteMonitor::record_failure(const std::string& why) {
   const std::lock_guard guard(mutex_);
   failure_ = why;
-  if (lease_clock() < doubted_until_) return;
-  doubted_until_ = lease_clock() + doubt_;
-  doubt_ = std::min(doubt_ * kDoubtGrowth, timeout_ * kDoubtTimeoutsMax);
+  if (lease_clock() < backoff_until_) return;
+  backoff_until_ = lease_clock() + backoff_;
+  backoff_ = std::min(backoff_ * kBackoffGrowth, timeout_ * kBackoffTimeoutsMax);
 }
 
-bool WriteWatch::has_failed() const {
+bool RegistryWriteMonitor::has_failed() const {
   const std::lock_guard guard(mutex_);
-  return lease_clock() < doubted_until_;
+  return lease_clock() < backoff_until_;
 }
 
-std::string WriteWatch::trouble() const {
+std::string RegistryWriteMonitor::problem() const {
   const std::lock_guard guard(mutex_);
   const Time now = lease_clock();
   if (!begun_.empty() && now - *begun_.begin() > timeout_) return "a write is stuck";
-  return now < doubted_until_ ? failure_ : "";
+  return now < backoff_until_ ? failure_ : "";
 }
 
 }  // namespace meseta

@@ -17,9 +17,9 @@ class MetricsExchange final : public HttpExchange {
     if (page.status != 200) return client_->answer(std::move(page));
     HttpResponse response = encoded_response({}, encoding_);
     response.rest = [page = std::move(page), encoding = encoding_](std::string& text) mutable {
-      const HttpPart made = page.rest ? page.rest(page.body) : HttpPart::Last;
-      if (made == HttpPart::Last) text = api::metrics_response(page.body, encoding);
-      return made;
+      const HttpPart part = page.rest ? page.rest(page.body) : HttpPart::Last;
+      if (part == HttpPart::Last) text = api::metrics_response(page.body, encoding);
+      return part;
     };
     client_->answer(std::move(response));
   }

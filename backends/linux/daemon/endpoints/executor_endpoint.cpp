@@ -34,7 +34,7 @@ class ExecutorEndpoint::Subscription final : public RemoteExecutor {
   void closed() override { stream_->close(); }
   void send_heartbeat() { write_record(api::write_executor_heartbeat(encoding_)); }
 
-  [[nodiscard]] bool is(const Caller& caller) const {
+  [[nodiscard]] bool belongs_to(const Caller& caller) const {
     return caller_.agent == caller.agent && caller_.claims.container == caller.claims.container;
   }
 
@@ -147,17 +147,17 @@ void ExecutorEndpoint::subscribe(SubscribeExecutor call, const Caller& caller,
       *(subscriptions_[number] = std::make_unique<Subscription>(*this, stream, caller, encoding));
   subscription.subscribe(std::move(call));
   stream->on_closed([this, number] {
-    if (const auto its = subscriptions_.extract(number)) its.mapped()->end_session();
+    if (const auto entry = subscriptions_.extract(number)) entry.mapped()->end_session();
   });
 }
 
 HttpResponse ExecutorEndpoint::handle_call(api::ExecutorCall call, const Caller& caller) {
   // Search from the newest subscription, because an earlier subscription of the same executor may
   // still be open.
-  const auto its = std::find_if(subscriptions_.rbegin(), subscriptions_.rend(),
-                                [&](const auto& one) { return one.second->is(caller); });
-  if (its == subscriptions_.rend()) return refused(403, "The executor is not subscribed");
-  its->second->deliver(std::move(call));
+  const auto found = std::find_if(subscriptions_.rbegin(), subscriptions_.rend(),
+                                  [&](const auto& one) { return one.second->belongs_to(caller); });
+  if (found == subscriptions_.rend()) return refused(403, "The executor is not subscribed");
+  found->second->deliver(std::move(call));
   return {.status = 202};
 }
 

@@ -32,7 +32,7 @@ class ExecutorEndpoint {
   void add(NodeId agent, const ExecutorTokens& tokens) { agents_.emplace(agent, tokens); }
 
   // Returns true if the request's Authorization header has a valid executor token.
-  [[nodiscard]] bool knows(const HttpRequest& head) const {
+  [[nodiscard]] bool has_valid_token(const HttpRequest& head) const {
     return caller(head.header("Authorization")).has_value();
   }
   // Returns the container id of the executor whose token is in the request, or nullopt if the

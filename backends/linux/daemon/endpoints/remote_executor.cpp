@@ -60,13 +60,13 @@ bool RemoteExecutor::admit(const LaunchTasks& launch) {
 
 void RemoteExecutor::fail(const LaunchTasks& launch, StatusReason reason, const std::string& why) {
   for (const Ref<TaskInfo>& task : launch.tasks) {
-    const Uuid said{.high = kOwnUpdate, .low = Text(new_secret()).hash()};
+    const Uuid update_uuid{.high = kOwnUpdate, .low = Text(new_secret()).hash()};
     ExecutorUpdate failed{.task = task->name,
                           .timestamp = host_.reactor.clock().now(),
                           .state = TaskState::Failed,
                           .reason = reason,
                           .message = Text(why),
-                          .details = make_ref(StatusDetails{.said = said})};
+                          .details = make_ref(StatusDetails{.said = update_uuid})};
     host_.router.deliver(session_, bodies().make(std::move(failed)));
   }
 }

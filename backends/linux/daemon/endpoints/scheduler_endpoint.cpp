@@ -32,7 +32,7 @@ void add_preemption_notice(const Master& master, const FrameworkInfo& info, Http
                        std::to_string(master.allocator()->quotas().priorities(role).highest));
 }
 
-HttpResponse response_to(const SchedulerGate::Objection& objection) {
+HttpResponse response_to(const SchedulerGate::Rejection& objection) {
   return refused(objection.forbidden ? 403 : 400, objection.message);
 }
 
@@ -56,7 +56,7 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
         endpoint_(endpoint),
         id_(std::move(id)),
         stream_(std::move(stream)) {
-    if (tap() != nullptr) tap()->opened(*this, false);
+    if (tap() != nullptr) tap()->on_opened(*this, false);
   }
   ~Subscription() override {
     const auto latest = endpoint_.latest_.find(framework());
@@ -76,7 +76,7 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
   [[nodiscard]] bool updating() const { return update_.has_value(); }
 
   void closed() override { stream_->close(); }
-  void cut() override {
+  void abort_stream() override {
     stream_->when_sent([weak = std::weak_ptr(stream_)] {
       if (const auto stream = weak.lock()) stream->cut();
     });
@@ -99,7 +99,7 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
 
   void write(const Body& message) override {
     const bool subscribed = message.is<Subscribed>();
-    if (subscribed && update_) return updated();
+    if (subscribed && update_) return on_updated();
     if (subscribed) endpoint_.latest_[framework()] = this;
     if (message.is<UpdateForward>()) allow_reconciliation(message.as<UpdateForward>().status);
     const std::vector<std::string> events = api::write_scheduler_events(message, subscriber());
@@ -124,7 +124,7 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
 
   void write_record(const std::string& record) { stream_->write(api::with_size_line(record)); }
 
-  void updated() {
+  void on_updated() {
     const Update update = *std::exchange(update_, std::nullopt);
     set_info(update.info, update.format);
     update.exchange->answer({});
@@ -177,7 +177,7 @@ void SchedulerEndpoint::handle(const HttpRequest& request,
                                const std::shared_ptr<HttpExchange>& exchange) {
   HttpResponse response = respond(request, exchange, std::nullopt);
   if (SchedulerTap* const tap = gate_.options().tap; tap != nullptr && response.status > 202) {
-    tap->note_refused(request, response);
+    tap->report_refused(request, response);
   }
   if (response.status != 200) exchange->answer(std::move(response));
 }
@@ -231,7 +231,7 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
     }
     // The refusal is sent as an ERROR event, but the tap, which watches a framework under test,
     // counts it like any other invalid call.
-    if (SchedulerTap* const tap = gate_.options().tap; tap != nullptr) tap->refused(400, why);
+    if (SchedulerTap* const tap = gate_.options().tap; tap != nullptr) tap->on_refused(400, why);
     refuse_subscription(why, *answer, *exchange);
     return {};
   }
@@ -252,7 +252,7 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
     if (!sent) return refused(400, sent.error().message);
     // If the tap simulates a lost response, return 200 so that nothing is sent. The connection then
     // closes when the exchange is destroyed.
-    return *sent == CallFate::Unanswered ? HttpResponse() : HttpResponse{.status = 202};
+    return *sent == CallOutcome::Unanswered ? HttpResponse() : HttpResponse{.status = 202};
   }
   const auto answer = accepted(request.header_list("Accept"));
   if (!answer)

@@ -68,38 +68,38 @@ bool SchedulerGate::set_principal(Subscribe& call, const std::optional<std::stri
   return true;
 }
 
-std::optional<SchedulerGate::Objection> SchedulerGate::check_origin(const Subscribe& call) const {
+std::optional<SchedulerGate::Rejection> SchedulerGate::check_origin(const Subscribe& call) const {
   const FrameworkRecord* const known = find(call.framework);
   if (known != nullptr && is_namespace(known->next)) {
-    return Objection{.message =
+    return Rejection{.message =
                          "This framework belongs to a namespace, and only the master can run it; "
                          "see `meseta ps --master`",
                      .forbidden = true};
   }
   if (!is_namespace(call.info)) return std::nullopt;
-  return Objection{
+  return Rejection{
       "framework_info.failover_timeout: this value is reserved for namespaces; expected a "
       "different value"};
 }
 
-std::optional<SchedulerGate::Objection> SchedulerGate::check_roles(const Subscribe& call) const {
+std::optional<SchedulerGate::Rejection> SchedulerGate::check_roles(const Subscribe& call) const {
   for (const Text& role : call.info->roles) {
     if (const auto listed = options_.roles.check(role); !listed)
-      return Objection{listed.error().message};
+      return Rejection{listed.error().message};
   }
   return std::nullopt;
 }
 
-std::optional<SchedulerGate::Objection> SchedulerGate::check_update(const Subscribe& update) const {
+std::optional<SchedulerGate::Rejection> SchedulerGate::check_update(const Subscribe& update) const {
   const Ref<FrameworkInfo> known = options_.master.registry().framework(update.framework);
   const FrameworkInfo& info = *update.info;
-  if (!known) return Objection{api::kUnknownFrameworkText};
+  if (!known) return Rejection{api::kUnknownFrameworkText};
   if (info.principal != known->principal || info.user != known->user ||
       info.checkpoint != known->checkpoint) {
-    return Objection{"A framework's principal, user and checkpoint setting cannot be changed"};
+    return Rejection{"A framework's principal, user and checkpoint setting cannot be changed"};
   }
   if (auto valid = master::validate_subscription(update, options_.master.options()); !valid) {
-    return Objection{valid.error().message};
+    return Rejection{valid.error().message};
   }
   if (auto unlisted = check_roles(update)) return unlisted;
   Subject subject;
@@ -108,7 +108,7 @@ std::optional<SchedulerGate::Objection> SchedulerGate::check_update(const Subscr
       options_.master.authorizer().approver(subject, Action::RegisterFrameworks);
   for (const Text& role : info.roles) {
     if (approver.permits({.value = role, .container = {}})) continue;
-    return Objection{
+    return Rejection{
         .message = std::string(api::kNotAuthorizedText) + " to use role '" + role.str() + "'",
         .forbidden = true};
   }
@@ -144,18 +144,18 @@ SchedulerGate::Session::Session(SchedulerGate& gate, Ref<FrameworkInfo> info,
 
 SchedulerGate::Session::~Session() {
   gate_.sessions_.erase(session_);
-  if (tap() != nullptr) tap()->ended(session_);
+  if (tap() != nullptr) tap()->on_ended(session_);
 }
 
-CallFate SchedulerGate::Session::submit_body(Body call) {
-  const CallFate fate = tap() == nullptr ? CallFate::Arrives : tap()->called(*this, call);
-  if (fate != CallFate::Lost) gate_.options_.router.deliver(session_, std::move(call));
+CallOutcome SchedulerGate::Session::submit_body(Body call) {
+  const CallOutcome fate = tap() == nullptr ? CallOutcome::Arrives : tap()->on_call(*this, call);
+  if (fate != CallOutcome::Lost) gate_.options_.router.deliver(session_, std::move(call));
   gate_.options_.reactor.turn();
   return fate;
 }
 
 std::uint32_t SchedulerGate::Session::copies(const Body& event) {
-  return tap() == nullptr ? 1 : tap()->tells(*this, event);
+  return tap() == nullptr ? 1 : tap()->on_event(*this, event);
 }
 
 void SchedulerGate::Session::end() {
@@ -191,7 +191,7 @@ void limit_for_teams(const SchedulerGate::Options& with, const Ref<FrameworkInfo
 
 }  // namespace
 
-Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
+Result<CallOutcome> SchedulerGate::Session::forward(api::SchedulerCall call) {
   const Options& with = gate_.options_;
   if (auto* const request = std::get_if<RequestOffers>(&call.content)) {
     if (request->demand.role.empty() && info_->roles.size() == 1)
@@ -204,9 +204,9 @@ Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
   if (auto* const accept = std::get_if<Accept>(&call.content)) {
     if (with.hook != nullptr) decorate_tasks(*with.hook, call.framework, info_, *accept);
     limit_for_teams(with, info_, *accept);
-    if (with.agents.has_older()) {
-      api::fields::refuse_for_older_agents([&with](AgentId id) { return with.agents.is_older(id); },
-                                           accept->operations);
+    if (with.agents.has_old_release()) {
+      api::fields::refuse_for_older_agents(
+          [&with](AgentId id) { return with.agents.is_old_release(id); }, accept->operations);
     }
   }
   for (const std::string& agent : call.foreign_agents) foreign_agents_.add(agent);
@@ -229,7 +229,7 @@ Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
   return std::visit(
       [&]<class Content>(Content& content) {
         if constexpr (std::is_same_v<Content, api::NoEffect>) {
-          return CallFate::Arrives;
+          return CallOutcome::Arrives;
         } else {
           return submit(std::move(content));
         }
@@ -276,9 +276,9 @@ void SchedulerGate::Session::send_now(const Body& message) {
 }
 
 void SchedulerGate::Session::send_update(StatusUpdate status) {
-  const bool its_own = status.details && status.details->said.valid();
+  const bool from_executor = status.details && status.details->said.valid();
   if (status.state == TaskState::Killing && !subscriber_.format.supports_killing &&
-      !(its_own && parses_killing())) {
+      !(from_executor && parses_killing())) {
     if (status.uuid.valid()) return deliver(Ack{status.agent, status.task, status.uuid});
     // An update without a uuid answers RECONCILE, so it cannot be skipped. Report the task as
     // running.

@@ -36,7 +36,7 @@ struct Accounts;
 // What happens to a scheduler's call in a simulated cluster, where a SchedulerTap can inject
 // faults. `Unanswered` means that the call reaches the master but its HTTP response is lost.
 // Without a tap, every call arrives.
-enum class CallFate : std::uint8_t { Arrives, Lost, Unanswered };
+enum class CallOutcome : std::uint8_t { Arrives, Lost, Unanswered };
 
 class SchedulerGate {
  public:
@@ -59,7 +59,7 @@ class SchedulerGate {
     const accounts::AccountPolicy* accounts = nullptr;
     const accounts::Accounts* teams = nullptr;
   };
-  struct Objection {
+  struct Rejection {
     std::string message;
     // True if the call is not permitted (HTTP 403), false if it is invalid (HTTP 400).
     bool forbidden = false;
@@ -84,9 +84,9 @@ class SchedulerGate {
                                           const std::optional<std::string>& principal);
   // Returns an objection if a client tries to subscribe as the framework of a namespace, or uses
   // the failover timeout that marks such frameworks.
-  [[nodiscard]] std::optional<Objection> check_origin(const Subscribe& call) const;
-  [[nodiscard]] std::optional<Objection> check_roles(const Subscribe& call) const;
-  [[nodiscard]] std::optional<Objection> check_update(const Subscribe& update) const;
+  [[nodiscard]] std::optional<Rejection> check_origin(const Subscribe& call) const;
+  [[nodiscard]] std::optional<Rejection> check_roles(const Subscribe& call) const;
+  [[nodiscard]] std::optional<Rejection> check_update(const Subscribe& update) const;
   // Removes a framework whose session has ended. It subscribes on the framework's behalf in a
   // temporary session, and then sends Teardown.
   void tear_down(const FrameworkRecord& framework) const;
@@ -122,11 +122,11 @@ class SchedulerGate::Session : public RemoteSession {
 
   // Checks a call from the scheduler and passes it to the master. Returns an error if the call is
   // invalid. The call must not be a Subscribe.
-  [[nodiscard]] Result<CallFate> forward(api::SchedulerCall call);
+  [[nodiscard]] Result<CallOutcome> forward(api::SchedulerCall call);
   // Passes a call that the scheduler itself has made to the master. The tap, if there is one, sees
   // the call and may drop it.
   template <class Message>
-  CallFate submit(Message message) {
+  CallOutcome submit(Message message) {
     return submit_body(gate_.body(std::move(message)));
   }
   // Passes a message to the master on the scheduler's behalf. The tap does not see the message.
@@ -137,7 +137,7 @@ class SchedulerGate::Session : public RemoteSession {
   void end();
   // Aborts the scheduler's event stream, if the protocol has one, after everything written so far
   // has been sent.
-  virtual void cut() {}
+  virtual void abort_stream() {}
 
   void send(const Body& message) final;
 
@@ -167,7 +167,7 @@ class SchedulerGate::Session : public RemoteSession {
   }
 
  private:
-  CallFate submit_body(Body call);
+  CallOutcome submit_body(Body call);
   void send_later(const Body& message, std::size_t waiting_max);
   void send_now(const Body& message);
   void send_update(StatusUpdate status);

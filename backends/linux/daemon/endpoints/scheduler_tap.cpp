@@ -7,8 +7,8 @@
 
 namespace meseta {
 
-void SchedulerTap::note_refused(const HttpRequest& request, const HttpResponse& answer) {
-  refused(answer.status, answer.body);
+void SchedulerTap::report_refused(const HttpRequest& request, const HttpResponse& answer) {
+  on_refused(answer.status, answer.body);
   const auto encoding = encoding_of(request);
   if (!encoding) return;
   auto call = api::read_scheduler_call(request.body, *encoding,
@@ -16,7 +16,7 @@ void SchedulerTap::note_refused(const HttpRequest& request, const HttpResponse& 
   if (call) missed(*std::move(call), false);
 }
 
-void SchedulerTap::note_dropped(std::string_view name, std::string_view body) {
+void SchedulerTap::report_dropped(std::string_view name, std::string_view body) {
   using CallKind = api::v0::DriverCall::Kind;
   const auto message = api::v0::translate_call(name, body);
   if (!message || (message->kind != CallKind::Other && message->kind != CallKind::Teardown)) return;

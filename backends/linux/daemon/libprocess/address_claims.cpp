@@ -29,14 +29,14 @@ Result<void> AddressClaims::check(const Messenger::Incoming& message, const Pid&
   }
   if (is_daemon(claimed)) return refusal("which is this daemon");
   if (claimed.ip == message.peer_ip || is_in_networks(claimed.ip)) return {};
-  if (message.local && is_of_machine(claimed.ip)) return {};
+  if (message.local && is_local_ip(claimed.ip)) return {};
   return refusal(
       "but connects from " + ipv4_text(message.peer_ip) + "; set its LIBPROCESS_IP" +
       (is_loopback_ipv4(claimed.ip) ? "" : ", or add the claimed address to --v0-networks"));
 }
 
 bool AddressClaims::is_daemon(const Pid& pid) const {
-  const auto listens = [&] { return own_.ip == 0 ? is_of_machine(pid.ip) : pid.ip == own_.ip; };
+  const auto listens = [&] { return own_.ip == 0 ? is_local_ip(pid.ip) : pid.ip == own_.ip; };
   if (pid.port == own_.port && listens()) return true;
   return pid.port == (own_.advertised_port == 0 ? own_.port : own_.advertised_port) &&
          (own_.advertised_ip == 0 ? listens() : pid.ip == own_.advertised_ip);
@@ -52,13 +52,13 @@ bool AddressClaims::is_in_networks(std::uint32_t ip) const {
   });
 }
 
-bool AddressClaims::is_of_machine(std::uint32_t ip) const {
+bool AddressClaims::is_local_ip(std::uint32_t ip) const {
   if (is_loopback_ipv4(ip)) return true;
-  if (const Time now = clock_.now(); now >= machine_known_until_) {
-    machine_ = machine_ips();
-    machine_known_until_ = now + seconds(1);
+  if (const Time now = clock_.now(); now >= local_ips_expiry_) {
+    local_ips_ = machine_ips();
+    local_ips_expiry_ = now + seconds(1);
   }
-  return std::find(machine_.begin(), machine_.end(), ip) != machine_.end();
+  return std::find(local_ips_.begin(), local_ips_.end(), ip) != local_ips_.end();
 }
 
 }  // namespace meseta

@@ -43,15 +43,15 @@ class AddressClaims {
  private:
   [[nodiscard]] bool is_daemon(const Pid& pid) const;
   [[nodiscard]] bool is_in_networks(std::uint32_t ip) const;
-  [[nodiscard]] bool is_of_machine(std::uint32_t ip) const;
+  [[nodiscard]] bool is_local_ip(std::uint32_t ip) const;
 
   const Clock& clock_;
   const OwnAddress& own_;
   std::vector<V0Options::Network> networks_;
   // The IP addresses of this computer. They are cached, because asking the kernel costs more than
   // handling a message.
-  mutable std::vector<std::uint32_t> machine_;
-  mutable Time machine_known_until_;
+  mutable std::vector<std::uint32_t> local_ips_;
+  mutable Time local_ips_expiry_;
 };
 
 }  // namespace meseta

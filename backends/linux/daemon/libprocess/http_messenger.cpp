@@ -42,7 +42,7 @@ HttpServer::Admission HttpMessenger::admit(const MessageHead& head, const HttpRe
   if (!enabled_) return {.refusal = refuse_while_off(head, request)};
   ++received_;
   const auto refusal = [&](unsigned status, const std::string& why) -> HttpServer::Admission {
-    note_drop(head, request.peer_ip, why);
+    record_drop(head, request.peer_ip, why);
     return {.refusal = refused(status, "The v0 message is refused: " + why)};
   };
   // Refuse messages from web pages. A browser sends an Origin header with every POST.
@@ -59,11 +59,11 @@ HttpServer::Admission HttpMessenger::admit(const MessageHead& head, const HttpRe
   // Do not limit the message size for an executor, even if it has no link. An executor survives a
   // broken link from the agent, but exits if its own connection is closed.
   const bool may_be_executor = request.local && is_for_agent(head);
-  if (!may_be_executor && !links_.knows(*from)) admission.body = kStrangerBodyMax;
+  if (!may_be_executor && !links_.knows(*from)) admission.body = kUnregisteredBodyMax;
   admission.unread = [this](const HttpRequest& part, const HttpResponse& failure) {
-    note_drop(MessageHead::of(part).value_or(MessageHead()), part.peer_ip,
-              failure.status == 0 ? "the connection closed in the middle of the message"
-                                  : failure.body.substr(0, failure.body.find('\n')));
+    record_drop(MessageHead::of(part).value_or(MessageHead()), part.peer_ip,
+                failure.status == 0 ? "the connection closed in the middle of the message"
+                                    : failure.body.substr(0, failure.body.find('\n')));
   };
   return admission;
 }
@@ -92,12 +92,12 @@ void HttpMessenger::handle(const MessageHead& head, const HttpRequest& request,
                       .body = request.body,
                       .peer_ip = request.peer_ip,
                       .local = request.local,
-                      .oldest = head.oldest,
+                      .legacy_format = head.legacy_format,
                       .connection = exchange,
                       .http_1_0 = request.http_1_0});
   } else {
-    note_drop(head, request.peer_ip,
-              "this daemon has no process '" + std::string(head.receiver) + "'");
+    record_drop(head, request.peer_ip,
+                "this daemon has no process '" + std::string(head.receiver) + "'");
     answer = refused(404, "This daemon has no such process");
   }
   answer.silent = !head.wants_answer;
@@ -130,9 +130,9 @@ std::unique_ptr<Messenger::Link> HttpMessenger::link(const Pid& from, const Pid&
   return links_.link(from, to, LinkPool::Peer::Known, std::move(broken));
 }
 
-std::unique_ptr<Messenger::Link> HttpMessenger::link_to_stranger(const Pid& from, const Pid& to,
-                                                                 Broken broken) {
-  return links_.link(from, to, LinkPool::Peer::Stranger, std::move(broken));
+std::unique_ptr<Messenger::Link> HttpMessenger::link_untrusted(const Pid& from, const Pid& to,
+                                                               Broken broken) {
+  return links_.link(from, to, LinkPool::Peer::Untrusted, std::move(broken));
 }
 
 void HttpMessenger::send(const Pid& from, const Pid& to, const api::v0::Message& message) {
@@ -143,17 +143,17 @@ void HttpMessenger::trust(const Incoming& message) {
   if (const auto connection = message.connection.lock()) connection->set_useful();
 }
 
-std::shared_ptr<void> HttpMessenger::keep(const Incoming& message) {
+std::shared_ptr<void> HttpMessenger::keep_open(const Incoming& message) {
   const auto connection = message.connection.lock();
   return connection ? connection->keep_open() : nullptr;
 }
 
 void HttpMessenger::drop(const Incoming& message, const std::string& why) {
-  note_drop({.name = message.name, .sender = message.from.str()}, message.peer_ip, why);
+  record_drop({.name = message.name, .sender = message.from.str()}, message.peer_ip, why);
 }
 
-void HttpMessenger::note_drop(const MessageHead& head, std::uint32_t peer_ip,
-                              const std::string& why) {
+void HttpMessenger::record_drop(const MessageHead& head, std::uint32_t peer_ip,
+                                const std::string& why) {
   ++dropped_;
   if (!drop_lines_.allows(clock_.now())) return;
   log_.write(LogLevel::Warning, "v0_message_dropped",

@@ -22,7 +22,7 @@ namespace meseta {
 class HttpMessenger final : public Messenger {
  public:
   // The maximum size in bytes of a message whose sender has not registered.
-  static constexpr std::size_t kStrangerBodyMax = 1U << 20U;
+  static constexpr std::size_t kUnregisteredBodyMax = 1U << 20U;
 
   // If `tls` is not null, outgoing connections use TLS.
   HttpMessenger(Reactor& reactor, EventLog& log, const V0Options& options,
@@ -41,17 +41,17 @@ class HttpMessenger final : public Messenger {
   void receive_at(std::string id, Receiver receiver) override;
   [[nodiscard]] Result<void> may_claim(const Incoming& message, const Pid& pid) const override;
   [[nodiscard]] std::unique_ptr<Link> link(const Pid& from, const Pid& to, Broken broken) override;
-  [[nodiscard]] std::unique_ptr<Link> link_to_stranger(const Pid& from, const Pid& to,
-                                                       Broken broken) override;
+  [[nodiscard]] std::unique_ptr<Link> link_untrusted(const Pid& from, const Pid& to,
+                                                     Broken broken) override;
   void send(const Pid& from, const Pid& to, const api::v0::Message& message) override;
   void trust(const Incoming& message) override;
-  [[nodiscard]] std::shared_ptr<void> keep(const Incoming& message) override;
+  [[nodiscard]] std::shared_ptr<void> keep_open(const Incoming& message) override;
   void drop(const Incoming& message, const std::string& why) override;
 
  private:
   [[nodiscard]] HttpResponse refuse_while_off(const MessageHead& head, const HttpRequest& request);
   [[nodiscard]] Pid receiver_of(const MessageHead& head, const HttpRequest& request) const;
-  void note_drop(const MessageHead& head, std::uint32_t peer_ip, const std::string& why);
+  void record_drop(const MessageHead& head, std::uint32_t peer_ip, const std::string& why);
 
   const Clock& clock_;
   EventLog& log_;

@@ -27,7 +27,7 @@ class MetricWriter;
 
 class LinkPool {
  public:
-  enum class Peer : std::uint8_t { Known, Stranger };
+  enum class Peer : std::uint8_t { Known, Untrusted };
 
   // If `tls` is null, connections are not encrypted. A link may outlive the pool, and then does
   // nothing.

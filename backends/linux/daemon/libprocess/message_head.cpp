@@ -21,7 +21,7 @@ std::optional<MessageHead> MessageHead::of(const HttpRequest& request) {
                      .name = path.substr(slash + 1),
                      .sender = from.empty() ? agent.substr(in_agent + kAgent.size()) : from,
                      .wants_answer = in_agent == kNone,
-                     .oldest = request.http_1_0 && from.empty()};
+                     .legacy_format = request.http_1_0 && from.empty()};
 }
 
 // mesos-go closes the connection unless `Keep-Alive` is spelled with exactly this capitalization.

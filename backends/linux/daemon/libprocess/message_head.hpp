@@ -21,7 +21,7 @@ struct MessageHead {
   std::string_view name;
   std::string_view sender;  // The pid of the sender, in the form ID@IP:PORT.
   bool wants_answer = true;
-  bool oldest = false;  // True if the request has the format of libmesos 0.21 and earlier.
+  bool legacy_format = false;  // True if the request has the format of libmesos 0.21 and earlier.
 
   // Returns the head of the v0 message in `request`, or nullopt if the request is not a v0 message.
   // The path of the request must already be decoded.

@@ -32,8 +32,8 @@ class Messenger {
     std::string_view name;
     std::string_view body;
     std::uint32_t peer_ip = 0;
-    bool local = false;   // True if the sender runs on this computer.
-    bool oldest = false;  // True if the message has the format of libmesos 0.21 and earlier.
+    bool local = false;          // True if the sender runs on this computer.
+    bool legacy_format = false;  // True if the message has the format of libmesos 0.21 and earlier.
     std::weak_ptr<HttpExchange> connection;
     bool http_1_0 = false;
   };
@@ -70,8 +70,8 @@ class Messenger {
                                                    Broken broken) = 0;
   // Works like link(), but for a process that has not yet authenticated or registered. Such a link
   // does not allow the process to send large messages to the daemon.
-  [[nodiscard]] virtual std::unique_ptr<Link> link_to_stranger(const Pid& from, const Pid& to,
-                                                               Broken broken) = 0;
+  [[nodiscard]] virtual std::unique_ptr<Link> link_untrusted(const Pid& from, const Pid& to,
+                                                             Broken broken) = 0;
   // Sends a single message on a new connection, which is closed afterwards.
   virtual void send(const Pid& from, const Pid& to, const api::v0::Message& message) = 0;
   // Records that `message` arrived on the connection of a known client. If there are too many
@@ -80,7 +80,7 @@ class Messenger {
   // Keeps the incoming connection of `message` from being closed as idle for as long as the
   // returned handle exists. An executor would exit if its connection were closed. Do not call this
   // for a sender that has not registered.
-  [[nodiscard]] virtual std::shared_ptr<void> keep(const Incoming& message) = 0;
+  [[nodiscard]] virtual std::shared_ptr<void> keep_open(const Incoming& message) = 0;
   // Logs and counts a message that is ignored. The protocol has no way to report this to the
   // sender.
   virtual void drop(const Incoming& message, const std::string& why) = 0;

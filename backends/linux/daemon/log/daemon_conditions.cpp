@@ -19,7 +19,7 @@ constexpr std::size_t kConditionDetailMax = 300;
 
 // A log event that begins a condition. In `subject`, `what` and `remedy`, a name in braces is
 // replaced by the event's detail with that name.
-struct LastingEvent {
+struct ConditionEvent {
   std::string_view event;
   std::string_view severity;
   std::string_view subject;
@@ -32,7 +32,7 @@ struct LastingEvent {
   Duration lasts = {};
 };
 
-constexpr auto kLastingEvents = std::to_array<LastingEvent>({
+constexpr auto kConditionEvents = std::to_array<ConditionEvent>({
     {"policy_failed", services::kErrorSeverity, "{policy}",
      "the allocation policy {policy} has failed, and drf has replaced it: {why}",
      "repair the policy, and restart the master"},
@@ -68,19 +68,19 @@ constexpr auto kLastingEvents = std::to_array<LastingEvent>({
      "when all masters are upgraded, start them with {upgrade_with}"},
 });
 
-struct PresentCondition {
-  const LastingEvent* row;
+struct ActiveCondition {
+  const ConditionEvent* row;
   services::ConditionStatus condition;
   Time latest;
 };
 
-struct PresentConditions {
+struct ActiveConditions {
   std::mutex mutex;
-  std::vector<PresentCondition> all;
+  std::vector<ActiveCondition> all;
 };
 
-PresentConditions& present_conditions() {
-  static PresentConditions present;
+ActiveConditions& active_conditions() {
+  static ActiveConditions present;
   return present;
 }
 
@@ -98,7 +98,7 @@ std::string with_details(std::string_view pattern, EventLog::Details details) {
   return text += pattern;
 }
 
-void begin_condition(const LastingEvent& row, EventLog::Details details) {
+void begin_condition(const ConditionEvent& row, EventLog::Details details) {
   const Time now{utc_now()};
   services::ConditionStatus condition{.kind = std::string(row.event),
                                       .severity = std::string(row.severity),
@@ -106,9 +106,9 @@ void begin_condition(const LastingEvent& row, EventLog::Details details) {
                                       .what = with_details(row.what, details),
                                       .remedy = with_details(row.remedy, details),
                                       .since = now};
-  auto& [mutex, all] = present_conditions();
+  auto& [mutex, all] = active_conditions();
   const std::scoped_lock lock(mutex);
-  const auto known = std::ranges::find_if(all, [&](const PresentCondition& one) {
+  const auto known = std::ranges::find_if(all, [&](const ActiveCondition& one) {
     return one.row == &row && one.condition.subject == condition.subject;
   });
   if (known != all.end()) {
@@ -119,16 +119,16 @@ void begin_condition(const LastingEvent& row, EventLog::Details details) {
   }
 }
 
-void end_conditions(const LastingEvent& row) {
-  auto& [mutex, all] = present_conditions();
+void end_conditions(const ConditionEvent& row) {
+  auto& [mutex, all] = active_conditions();
   const std::scoped_lock lock(mutex);
-  std::erase_if(all, [&](const PresentCondition& one) { return one.row == &row; });
+  std::erase_if(all, [&](const ActiveCondition& one) { return one.row == &row; });
 }
 
 }  // namespace
 
-void note_daemon_event(std::string_view event, EventLog::Details details) {
-  for (const LastingEvent& row : kLastingEvents) {
+void update_daemon_conditions(std::string_view event, EventLog::Details details) {
+  for (const ConditionEvent& row : kConditionEvents) {
     if (event == row.event) begin_condition(row, details);
     if (event == row.ended_by) end_conditions(row);
   }
@@ -136,14 +136,14 @@ void note_daemon_event(std::string_view event, EventLog::Details details) {
 
 std::vector<services::ConditionStatus> daemon_conditions() {
   const Time now{utc_now()};
-  auto& [mutex, all] = present_conditions();
+  auto& [mutex, all] = active_conditions();
   const std::scoped_lock lock(mutex);
-  std::erase_if(all, [&](const PresentCondition& one) {
+  std::erase_if(all, [&](const ActiveCondition& one) {
     return one.row->lasts != Duration{} && now - one.latest > one.row->lasts;
   });
   std::vector<services::ConditionStatus> conditions;
   conditions.reserve(all.size());
-  for (const PresentCondition& one : all) conditions.push_back(one.condition);
+  for (const ActiveCondition& one : all) conditions.push_back(one.condition);
   return conditions;
 }
 

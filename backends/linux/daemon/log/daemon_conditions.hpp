@@ -18,7 +18,7 @@ struct ConditionStatus;
 }
 
 // Begins or ends the conditions that are associated with this log event. Most events have none.
-void note_daemon_event(std::string_view event, EventLog::Details details);
+void update_daemon_conditions(std::string_view event, EventLog::Details details);
 
 [[nodiscard]] std::vector<services::ConditionStatus> daemon_conditions();
 

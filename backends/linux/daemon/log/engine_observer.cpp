@@ -42,7 +42,7 @@ void EngineObserver::handled(const Handled& what, std::span<const Want> wants) {
     if (want.verb == Want::Verb::Close) peers_.erase(want.session);
     if (want.verb == Want::Verb::Persist) log_record(*want.record);
     if (want.verb == Want::Verb::StepDown) log_.write(LogLevel::Error, "master_resigned", {});
-    if (want.verb == Want::Verb::Launch && log_.writes(LogLevel::Debug)) {
+    if (want.verb == Want::Verb::Launch && log_.is_enabled(LogLevel::Debug)) {
       const auto& run = want.body.as<RunTask>();
       log_.write(
           LogLevel::Debug, "task_launched",
@@ -54,7 +54,7 @@ void EngineObserver::handled(const Handled& what, std::span<const Want> wants) {
 void EngineObserver::container_step(const ContainerEvent& event) {
   const ContainerStep& step = event.step;
   const bool failed = !step.failure.empty();
-  if (!failed && !log_.writes(LogLevel::Debug)) return;
+  if (!failed && !log_.is_enabled(LogLevel::Debug)) return;
   const std::string framework = to_string(event.task.framework);
   const std::string took = std::to_string(step.took / microseconds(1));
   if (step.name == "fields") {
@@ -112,7 +112,7 @@ void EngineObserver::log_event(const Event& event) {
       return RefusedOperations(log_, master_).log(status);
     }
     case kind_of<TaskEnded>: {
-      if (!log_.writes(LogLevel::Debug)) return;
+      if (!log_.is_enabled(LogLevel::Debug)) return;
       const auto& end = event.as<TaskEnded>();
       return log_.write(LogLevel::Debug, "task_ended",
                         {{"framework", to_string(end.framework)},

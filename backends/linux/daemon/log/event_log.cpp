@@ -86,8 +86,8 @@ void EventLog::set_level(LogLevel level) {
 }
 
 void EventLog::write(LogLevel level, std::string_view event, Details details) {
-  if (level != LogLevel::Debug) note_daemon_event(event, details);
-  if (!writes(level)) return;
+  if (level != LogLevel::Debug) update_daemon_conditions(event, details);
+  if (!is_enabled(level)) return;
   std::string line(event);
   for (const auto& [name, value] : details) {
     line += " " + std::string(name) + "=" + log_value(value);

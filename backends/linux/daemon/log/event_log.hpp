@@ -41,7 +41,7 @@ class EventLog {
 
   // Returns true if events of this level are written, which means that `level` is at or above the
   // log's level.
-  [[nodiscard]] bool writes(LogLevel level) const { return level >= level_; }
+  [[nodiscard]] bool is_enabled(LogLevel level) const { return level >= level_; }
   [[nodiscard]] LogLevel level() const { return level_; }
   void set_level(LogLevel level);
 

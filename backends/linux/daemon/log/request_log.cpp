@@ -63,7 +63,7 @@ class LoggedExchange final : public HttpExchange {
 
 std::shared_ptr<HttpExchange> logged(EventLog& log, const HttpRequest& request,
                                      std::shared_ptr<HttpExchange> exchange) {
-  if (!log.writes(LogLevel::Info)) return exchange;
+  if (!log.is_enabled(LogLevel::Info)) return exchange;
   return std::make_shared<LoggedExchange>(log, request, std::move(exchange));
 }
 

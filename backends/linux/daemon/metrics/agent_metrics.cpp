@@ -58,7 +58,7 @@ CommonMetrics common_metrics_of(const Agent& agent, const std::vector<CompletedT
       .key = "slave",
       .name = "agent",
       .uptime = uptime,
-      .lasting = {agent.total().non_revocable().scalars(), used.non_revocable().scalars()},
+      .non_revocable = {agent.total().non_revocable().scalars(), used.non_revocable().scalars()},
       .revocable = {agent.total().revocable().scalars(), used.revocable().scalars()}};
   for (std::size_t i = 0; i < common.tasks.size(); ++i)
     common.tasks[i] = agent.ends(static_cast<TaskState>(i));

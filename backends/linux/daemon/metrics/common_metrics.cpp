@@ -52,7 +52,7 @@ void CommonMetrics::write(MetricWriter& out) const {
              ended ? "Tasks that have ended." : "Tasks that have not ended."},
             {metric_word(to_string(state))}, tasks[i]);
   }
-  write_amount_metrics(key + "/{resource}", name + "_resources", lasting, out);
+  write_amount_metrics(key + "/{resource}", name + "_resources", non_revocable, out);
   write_amount_metrics(key + "/{resource}_revocable", name + "_revocable_resources", revocable,
                        out);
   write_computer_metrics(out);

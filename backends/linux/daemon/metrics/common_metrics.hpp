@@ -31,7 +31,7 @@ struct CommonMetrics {
     Quantities total;
     Quantities used;
   };
-  Amounts lasting;
+  Amounts non_revocable;
   Amounts revocable;
 
   // Adds these metrics to `out`, together with the machine's CPU, load and memory metrics.

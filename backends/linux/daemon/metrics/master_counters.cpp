@@ -107,10 +107,10 @@ void MasterCounters::count_removals(const Event& event, std::span<const Want> wa
     if (event.body.is<UnregisterAgent>()) ++unregistered_;
   }
   if (due < waited) {
-    canceled_ += waited - due;
+    unreachable_canceled_ += waited - due;
     return;
   }
-  scheduled_ += due - waited;
+  unreachable_scheduled_ += due - waited;
   if (is_master_alarm(event, master::AlarmKind::Election)) missed_after_election_ += due - waited;
 }
 
@@ -193,9 +193,9 @@ void MasterCounters::write_removals(MetricWriter& out) const {
   constexpr Metric kUnreachable{"master/slave_unreachable_{step}",
                                 "master_agent_unreachable_steps_total",
                                 "Agents that were due to be marked unreachable, and the outcomes."};
-  out.add(kUnreachable, {"scheduled"}, scheduled_);
+  out.add(kUnreachable, {"scheduled"}, unreachable_scheduled_);
   out.add(kUnreachable, {"completed"}, stats.agents_unreachable);
-  out.add(kUnreachable, {"canceled"}, canceled_);
+  out.add(kUnreachable, {"canceled"}, unreachable_canceled_);
   constexpr Metric kRemovals{"master/slave_removals/reason_{reason}", "master_agent_removals_total",
                              "Agents that were removed."};
   out.add(kRemovals, {"unhealthy"}, stats.agents_unreachable);

@@ -67,8 +67,8 @@ class MasterCounters final : public Observer {
   std::array<MessageOutcomes, kKinds> outcomes_{};
 
   std::uint64_t agents_lost_ = 0;  // The value of Master::agents_lost() before the current event.
-  std::uint64_t scheduled_ = 0;
-  std::uint64_t canceled_ = 0;
+  std::uint64_t unreachable_scheduled_ = 0;
+  std::uint64_t unreachable_canceled_ = 0;
   std::uint64_t missed_after_election_ = 0;
   std::uint64_t unregistered_ = 0;
 

@@ -110,8 +110,9 @@ CommonMetrics common_metrics_of_master(const MasterMetrics& from) {
   common.tasks[static_cast<std::size_t>(TaskState::Unreachable)] += from.tasks_unreachable;
   common.revocable.total = master.allocator()->revocable();
   if (!common.revocable.total.empty()) common.revocable.used = revocable_in_use(master);
-  common.lasting = {master.allocator()->capacity(), master.allocated() - common.revocable.used};
-  common.lasting.used += shared_in_use(master);
+  common.non_revocable = {master.allocator()->capacity(),
+                          master.allocated() - common.revocable.used};
+  common.non_revocable.used += shared_in_use(master);
   return common;
 }
 
@@ -215,7 +216,7 @@ void MasterMetrics::write(MetricWriter& out) const {
   out.add({"master/http_cache_hits", "master_shared_answers_total",
            "Page requests that shared the answer to an earlier request."},
           {}, pages_shared);
-  write_allocator_metrics(master, common.lasting.total, out);
+  write_allocator_metrics(master, common.non_revocable.total, out);
   counters.write(out);
   out.add({"master/messages_authenticate", "master_v0_authentications_total",
            "Authentication attempts by v0 schedulers."},

@@ -51,26 +51,30 @@ MetricValue latest_miss_of(const MetricStatus& job) {
 
 constexpr std::array<StatusMetric, 10> kStatusMetrics{{
     {"service_instances_wanted", "Instances that the service should have.",
-     [](const MetricStatus& its) {
-       return metric_if(!its.job, its.state == "finished" ? 0 : its.wanted);
+     [](const MetricStatus& status) {
+       return metric_if(!status.job, status.state == "finished" ? 0 : status.wanted);
      }},
     {"service_instances_healthy", "Healthy instances of the service.",
-     [](const MetricStatus& its) { return metric_if(!its.job, its.healthy); }},
+     [](const MetricStatus& status) { return metric_if(!status.job, status.healthy); }},
     {"service_instances_waiting", "Instances that are waiting to be placed.",
-     [](const MetricStatus& its) { return MetricValue(its.waiting); }},
+     [](const MetricStatus& status) { return MetricValue(status.waiting); }},
     {"service_failed", "1 if the latest update or run has failed, else 0.",
-     [](const MetricStatus& its) { return MetricValue(its.failed ? 1 : 0); }},
+     [](const MetricStatus& status) { return MetricValue(status.failed ? 1 : 0); }},
     {"service_update_paused", "1 if an update has failed and waits for a user, else 0.",
-     [](const MetricStatus& its) { return metric_if(!its.job, its.state == "paused" ? 1 : 0); }},
+     [](const MetricStatus& status) {
+       return metric_if(!status.job, status.state == "paused" ? 1 : 0);
+     }},
     {"service_restarts_total", "Instances that have failed.",
-     [](const MetricStatus& its) { return MetricValue(its.journal.restarts); }},
+     [](const MetricStatus& status) { return MetricValue(status.journal.restarts); }},
     {"service_memory_kills_total", "Instances that were killed for using too much memory.",
-     [](const MetricStatus& its) { return MetricValue(its.journal.memory_kills); }},
+     [](const MetricStatus& status) { return MetricValue(status.journal.memory_kills); }},
     {"job_success_timestamp_seconds", "End of the latest successful run, or 0.", latest_success_of},
     {"job_missed_timestamp_seconds", "Time of the latest scheduled run that was missed, or 0.",
      latest_miss_of},
     {"job_waiting", "1 if a run is due but has no instance, else 0.",
-     [](const MetricStatus& its) { return metric_if(its.job, its.state == "waiting" ? 1 : 0); }},
+     [](const MetricStatus& status) {
+       return metric_if(status.job, status.state == "waiting" ? 1 : 0);
+     }},
 }};
 
 constexpr std::array<MeasuredMetric, kServiceMetrics - kStatusMetrics.size() - 1> kMeasuredMetrics{{

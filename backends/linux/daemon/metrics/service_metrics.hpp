@@ -43,7 +43,7 @@ struct ServiceSource {
 
   std::function<Statuses()> all = [] { return Statuses(); };
   // Returns true if the reader may see the namespace. It also works for a namespace that has ended.
-  std::function<bool(const Space&, const Subject&)> shows;
+  std::function<bool(const Space&, const Subject&)> is_visible;
   // Returns a function that looks up the resource usage of a service. It must be used with the
   // statuses that all() returns at the same moment.
   std::function<Measurements()> measured = [] { return Measurements(); };

@@ -215,7 +215,7 @@ PendingPage AgentPages::containers(std::size_t agent, const Subject* viewer,
                                                     .with_status = viewer != nullptr,
                                                     .query = query});
   GroupUsage* const groups = query.by_task ? nullptr : &groups_[agent];
-  if (groups != nullptr) groups->follow(page->runs, launcher_, nodes_[agent]);
+  if (groups != nullptr) groups->update_groups(page->runs, launcher_, nodes_[agent]);
   if (viewer != nullptr) {
     hide_containers(authorizer_.approver(*viewer, Action::ViewContainers), query.by_task,
                     page->runs);

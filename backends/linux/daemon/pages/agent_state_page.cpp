@@ -90,7 +90,7 @@ HttpPart AgentStatePage::write(std::string& text) {
 // Returns true if the reader may see the sandbox's framework and executor. The agent may have
 // forgotten the framework, so both ACLs are checked against the users that are recorded for the
 // sandbox.
-bool AgentStatePage::sees(const SandboxFiles::Sandbox& sandbox) const {
+bool AgentStatePage::can_see(const SandboxFiles::Sandbox& sandbox) const {
   return std::all_of(sandbox.users.begin(), sandbox.users.end(), [&](const std::string& name) {
     const Object user{.value = Text(name), .container = {}};
     return reader_.frameworks.permits(user) && reader_.executors.permits(user);
@@ -109,17 +109,17 @@ void AgentStatePage::for_each(const All& all, Visit visit) {
 
 void AgentStatePage::add_steps() {
   for_each(sandboxes_, [this](const SandboxFiles::Sandbox& sandbox) {
-    if (!sees(sandbox)) return;
+    if (!can_see(sandbox)) return;
     const Key key = key_of(sandbox);
     const auto known = executors_.find(key);
     const bool runs = known != executors_.end() && known->second.run != nullptr;
-    Executors& its = frameworks_[key.first];
-    (runs ? its.running : its.completed).push_back(&sandbox);
+    Executors& executors = frameworks_[key.first];
+    (runs ? executors.running : executors.completed).push_back(&sandbox);
   });
   steps_.once([this] {
-    for (auto& [folder, its] : frameworks_) {
-      if (its.completed.size() <= completed_max_) continue;
-      std::stable_sort(its.completed.begin(), its.completed.end(),
+    for (auto& [folder, executors] : frameworks_) {
+      if (executors.completed.size() <= completed_max_) continue;
+      std::stable_sort(executors.completed.begin(), executors.completed.end(),
                        [](const auto* a, const auto* b) { return a->modified < b->modified; });
     }
   });
@@ -127,8 +127,8 @@ void AgentStatePage::add_steps() {
     steps_.once([this, completed] {
       json_.key(completed ? "completed_frameworks" : "frameworks").open_array();
       for_each(frameworks_, [this, completed](const auto& framework) {
-        const Executors& its = framework.second;
-        if (!completed || its.running.empty()) add_framework(its);
+        const Executors& executors = framework.second;
+        if (!completed || executors.running.empty()) add_framework(executors);
       });
     });
     steps_.once([this] { json_.close(); });
@@ -136,14 +136,15 @@ void AgentStatePage::add_steps() {
   steps_.once([this] { json_.close(); });
 }
 
-void AgentStatePage::add_framework(const Executors& its) {
-  steps_.once([this, &its] {
+void AgentStatePage::add_framework(const Executors& executors) {
+  steps_.once([this, &executors] {
     json_.open_object();
-    write_owner(*(its.running.empty() ? its.completed : its.running).front());
+    write_owner(*(executors.running.empty() ? executors.completed : executors.running).front());
   });
-  add_executors("executors", its.running);
-  add_executors("completed_executors",
-                std::span(its.completed).last(std::min(its.completed.size(), completed_max_)));
+  add_executors("executors", executors.running);
+  add_executors(
+      "completed_executors",
+      std::span(executors.completed).last(std::min(executors.completed.size(), completed_max_)));
   steps_.once([this] { json_.close(); });
 }
 

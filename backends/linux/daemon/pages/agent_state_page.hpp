@@ -88,9 +88,9 @@ class AgentStatePage {
   template <class All, class Visit>
   void for_each(const All& all, Visit visit);
   void add_steps();
-  void add_framework(const Executors& its);
+  void add_framework(const Executors& executors);
   void add_executors(const char* key, std::span<const SandboxFiles::Sandbox* const> all);
-  [[nodiscard]] bool sees(const SandboxFiles::Sandbox& sandbox) const;
+  [[nodiscard]] bool can_see(const SandboxFiles::Sandbox& sandbox) const;
   [[nodiscard]] static Key key_of(const SandboxFiles::Sandbox& sandbox);
   // Returns the task's role, or its framework's default role if the task names none. `folder` is
   // the folder name of the task's framework.

@@ -24,7 +24,7 @@ void write_agent_identity(const api::AgentDescription& agent, JsonWriter& json) 
 
 // Writes whether the agent is active and connected, when it registered, and whether an operator has
 // deactivated it or is draining it.
-void write_standing(const api::AgentDescription& agent, JsonWriter& json) {
+void write_agent_status(const api::AgentDescription& agent, JsonWriter& json) {
   json.key("active").boolean(agent.active);
   json.key("connected").boolean(agent.connected);
   json.key("deactivated").boolean(agent.deactivated);
@@ -38,8 +38,9 @@ void write_standing(const api::AgentDescription& agent, JsonWriter& json) {
   if (agent.times.first != Time{}) write_time("estimated_drain_start_time_seconds", since, json);
 }
 
-void write_trouble(const Page& page, const AgentRecord& agent, const api::AgentDescription& shown) {
-  const std::string why = page.info.agent_trouble(agent.node);
+void write_degraded(const Page& page, const AgentRecord& agent,
+                    const api::AgentDescription& shown) {
+  const std::string why = page.info.degraded_reason(agent.node);
   if (shown.connected && !why.empty()) page.json.key("degraded").text(why);
 }
 
@@ -135,8 +136,8 @@ void write_slave_fields(const Page& page, const AgentRecord& agent, bool full) {
   const api::AgentDescription shown = page.state.agent(agent.id, agent.info);
   write_agent_identity(shown, json);
   write_domain(agent.info->domain.view(), json);
-  write_standing(shown, json);
-  write_trouble(page, agent, shown);
+  write_agent_status(shown, json);
+  write_degraded(page, agent, shown);
   write_resources(shown.total, json.key("resources"));
   write_resources(shown.allocated, json.key("used_resources"));
   write_resources(shown.offered, json.key("offered_resources"));
@@ -155,11 +156,11 @@ void write_brief_slave(const Page& page, const AgentRecord& agent,
   json.key("pid").text(shown.pid);
   write_attributes(agent.info->attributes, json.key("attributes"));
   write_domain(agent.info->domain.view(), json);
-  write_standing(shown, json);
-  write_trouble(page, agent, shown);
+  write_agent_status(shown, json);
+  write_degraded(page, agent, shown);
   write_resources(sums.resources, json.key("resources"));
   write_resources(sums.used, json.key("used_resources"));
-  sums.tasks.write_present(json);
+  sums.tasks.write_nonzero(json);
   json.close();
 }
 

@@ -7,12 +7,12 @@
 
 namespace meseta {
 
-void ClusterTimeline::keep(Reactor& reactor) {
+void ClusterTimeline::start_sampling(Reactor& reactor) {
   const Time now = reactor.clock().now();
   if (master_.leading()) samples_.push_back(sample(now));
-  while (!samples_.empty() && now - samples_.front().at > kKept) samples_.pop_front();
+  while (!samples_.empty() && now - samples_.front().at > kRetention) samples_.pop_front();
   reactor.after(kInterval, [weak = weak_from_this(), &reactor] {
-    if (const auto timeline = weak.lock()) timeline->keep(reactor);
+    if (const auto timeline = weak.lock()) timeline->start_sampling(reactor);
   });
 }
 
@@ -26,19 +26,19 @@ ClusterTimeline::Sample ClusterTimeline::sample(Time now) const {
   const auto tasks = [&](auto... states) {
     return (master_.stats().tasks[static_cast<std::size_t>(states)] + ...);
   };
-  Sample made{.at = now,
-              .cpus = share(KnownName::Cpus),
-              .mem = share(KnownName::Mem),
-              .running = tasks(TaskState::Running),
-              .waiting = tasks(TaskState::Staging, TaskState::Starting, TaskState::Killing,
-                               TaskState::Unreachable) +
-                         removed_.in_state_unreachable()};
+  Sample totals{.at = now,
+                .cpus = share(KnownName::Cpus),
+                .mem = share(KnownName::Mem),
+                .running = tasks(TaskState::Running),
+                .waiting = tasks(TaskState::Staging, TaskState::Starting, TaskState::Killing,
+                                 TaskState::Unreachable) +
+                           removed_.in_state_unreachable()};
   for (const auto& [space, statuses] : source_.all()) {
     std::uint64_t count = 0;
     for (const auto& status : statuses) count += status->waiting;
-    if (count > 0) made.unplaced.emplace_back(space, count);
+    if (count > 0) totals.unplaced.emplace_back(space, count);
   }
-  return made;
+  return totals;
 }
 
 HttpResponse ClusterTimeline::page(const HttpRequest& request, const Subject& reader,
@@ -59,7 +59,7 @@ HttpResponse ClusterTimeline::page(const HttpRequest& request, const Subject& re
     std::uint64_t waiting = one.waiting;
     for (const auto& [space, count] : one.unplaced) {
       const auto [known, is_new] = shown.try_emplace(space);
-      if (is_new) known->second = source_.shows(space, reader);
+      if (is_new) known->second = source_.is_visible(space, reader);
       if (known->second) waiting += count;
     }
     json.open_object(JsonWriter::Shape::Flat);

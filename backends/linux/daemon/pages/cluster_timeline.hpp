@@ -20,14 +20,14 @@ namespace meseta {
 class ClusterTimeline : public std::enable_shared_from_this<ClusterTimeline> {
  public:
   static constexpr Duration kInterval = seconds(10);
-  static constexpr Duration kKept = hours(1);
+  static constexpr Duration kRetention = hours(1);
 
   // All reference arguments must outlive this object.
   ClusterTimeline(const Master& master, const RemovedTasks& removed, const ServiceSource& source)
       : master_(master), removed_(removed), source_(source) {}
 
   // Takes a sample now, and then once every kInterval for as long as this object exists.
-  void keep(Reactor& reactor);
+  void start_sampling(Reactor& reactor);
   // Returns the page, with an additional last sample that is taken at `now`. The master must be the
   // leader.
   [[nodiscard]] HttpResponse page(const HttpRequest& request, const Subject& reader,

@@ -81,7 +81,7 @@ struct DaemonInfo {
   std::function<Changes(NodeId, const TaskId&)> task_changes = [](auto&&...) { return Changes(); };
   // On a master, returns the reason why an agent is degraded, or an empty string if the agent is
   // not degraded.
-  std::function<std::string(NodeId)> agent_trouble = [](NodeId) { return std::string(); };
+  std::function<std::string(NodeId)> degraded_reason = [](NodeId) { return std::string(); };
   // The persistent volumes of the agents in this process. Null if there is no volume store.
   LocalVolumes* volumes = nullptr;
   std::function<void(MetricWriter&)> security_metrics = [](MetricWriter&) {};

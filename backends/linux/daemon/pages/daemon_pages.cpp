@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kCallbackMax = 128;  // The maximum length of a JSONP callback name, in bytes.
 
 // Removes `/slave(N)` from the path. Returns N - 1, the index of the agent.
-std::optional<std::size_t> take_agent(std::string_view& path) {
+std::optional<std::size_t> strip_agent_prefix(std::string_view& path) {
   constexpr std::string_view kSlave = "/slave(";
   if (!path.starts_with(kSlave)) return std::nullopt;
   std::size_t number = 0;
@@ -92,9 +92,9 @@ HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback
     return response;
   }
   response.rest = [rest = std::move(response.rest)](std::string& text) {
-    const HttpPart made = rest(text);
-    if (made == HttpPart::Last) text += ");";
-    return made;
+    const HttpPart part = rest(text);
+    if (part == HttpPart::Last) text += ");";
+    return part;
   };
   return response;
 }
@@ -108,7 +108,7 @@ Observer& DaemonPages::add_master(Observer& next) {
 void DaemonPages::show(const HttpRequest& request, const Subject& reader,
                        const std::shared_ptr<HttpExchange>& exchange) {
   std::string_view path = request.path;
-  const std::optional<std::size_t> agent = take_agent(path);
+  const std::optional<std::size_t> agent = strip_agent_prefix(path);
   constexpr std::string_view kMaster = "/master/";
   if (!agent && path.starts_with(kMaster)) path.remove_prefix(kMaster.size() - 1);
   std::optional<AnyPage> page;

@@ -74,7 +74,9 @@ class DaemonPages {
 
   // Returns the master's history. It may be called only after add_master().
   [[nodiscard]] MasterHistory& master_history() { return master_->master_history(); }
-  void follow_services(ServiceSource source) { master_->follow(reactor_, std::move(source)); }
+  void set_service_source(ServiceSource source) {
+    master_->start_timeline(reactor_, std::move(source));
+  }
 
   void show(const HttpRequest& request, const Subject& reader,
             const std::shared_ptr<HttpExchange>& exchange);

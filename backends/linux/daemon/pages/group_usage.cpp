@@ -53,11 +53,11 @@ void add_usage_gauges(const ContainerUsage& from, ContainerUsage& to) {
                    &U::mem_mapped_file_bytes, &U::mem_swap_bytes, &U::mem_unevictable_bytes,
                    &U::mem_kmem_usage_bytes, &U::mem_kmem_tcp_usage_bytes, &U::processes,
                    &U::threads, &U::disk_limit_bytes, &U::disk_used_bytes);
-  for (const U::Volume& its : from.volumes) {
+  for (const U::Volume& volume : from.volumes) {
     const auto same = [&](const U::Volume& other) {
-      return other.volume.folder == its.volume.folder;
+      return other.volume.folder == volume.volume.folder;
     };
-    if (std::none_of(to.volumes.begin(), to.volumes.end(), same)) to.volumes.push_back(its);
+    if (std::none_of(to.volumes.begin(), to.volumes.end(), same)) to.volumes.push_back(volume);
   }
   if (!from.network || from.network->shared || !to.network) return;
   to.network->tcp_active += from.network->tcp_active;
@@ -72,8 +72,8 @@ void add_usage_limit(const std::optional<Number>& from, std::optional<Number>& t
 
 }  // namespace
 
-void GroupUsage::follow(const std::vector<RunTask>& runs, const HostLauncher& launcher,
-                        NodeId agent) {
+void GroupUsage::update_groups(const std::vector<RunTask>& runs, const HostLauncher& launcher,
+                               NodeId agent) {
   std::map<TaskId, Group> before = std::exchange(groups_, {});
   for (const RunTask& run : runs) {
     if (!is_member(*run.task)) continue;
@@ -112,7 +112,7 @@ void GroupUsage::merge(ContainerPage& page) {
     group->second.members[container->id] = container->usage;
     places[group->first].push_back(i);
   }
-  for (const auto& [executor, its] : places) merge(groups_.at(executor), its, page);
+  for (const auto& [executor, indexes] : places) merge(groups_.at(executor), indexes, page);
 }
 
 void GroupUsage::merge(Group& group, const std::vector<std::size_t>& places, ContainerPage& page) {

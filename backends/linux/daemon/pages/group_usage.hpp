@@ -24,7 +24,7 @@ class GroupUsage {
 
   // Updates the known groups and their members. `runs` must contain all tasks that the agent
   // currently has launched.
-  void follow(const std::vector<RunTask>& runs, const HostLauncher& launcher, NodeId agent);
+  void update_groups(const std::vector<RunTask>& runs, const HostLauncher& launcher, NodeId agent);
   // Replaces the entries of each group's tasks in `page` with a single entry for the group's
   // executor.
   void merge(ContainerPage& page);

@@ -12,7 +12,7 @@ namespace meseta {
 namespace {
 
 template <class Id>
-void note_registration(std::map<Id, MasterHistory::Registration>& all, Id id, Time now) {
+void record_registration(std::map<Id, MasterHistory::Registration>& all, Id id, Time now) {
   all.try_emplace(id, MasterHistory::Registration{now, now}).first->second.latest = now;
 }
 
@@ -44,12 +44,12 @@ const MasterHistory::Registration* MasterHistory::framework(FrameworkId id) cons
 
 std::span<const MasterHistory::StateChange> MasterHistory::changes(FrameworkId framework,
                                                                    const Text& task) const {
-  const Known* const found = tasks_.find({framework, task});
+  const TaskEntry* const found = tasks_.find({framework, task});
   return found == nullptr ? std::span<const StateChange>() : found->changes;
 }
 
 std::uint32_t MasterHistory::launch_of(FrameworkId framework, const Text& task) const {
-  const Known* const found = tasks_.find({framework, task});
+  const TaskEntry* const found = tasks_.find({framework, task});
   return found == nullptr ? 0 : found->launch;
 }
 
@@ -77,7 +77,7 @@ TaskHistory MasterHistory::history(FrameworkId framework, const Text& task, Task
 Ref<PreemptionCause> MasterHistory::preemption(FrameworkId framework, const Text& task,
                                                TaskState state) const {
   if (!master_.options().preemption.enabled) return nullptr;
-  const Known* const found = tasks_.find({framework, task});
+  const TaskEntry* const found = tasks_.find({framework, task});
   if (found == nullptr || !found->preemption) return nullptr;
   const bool gone = state == TaskState::Gone || state == TaskState::Lost;
   return gone || !is_terminal(state) ? found->preemption : nullptr;
@@ -85,15 +85,15 @@ Ref<PreemptionCause> MasterHistory::preemption(FrameworkId framework, const Text
 
 // Records that the master is killing a task to preempt it. No status update carries the cause until
 // the task has ended, so this function adds a news item with the cause for subscribers.
-void MasterHistory::note_victim(const KillTask& kill, Time now) {
+void MasterHistory::record_victim(const KillTask& kill, Time now) {
   if (!kill.preemption) return;
   const Slot owner = master_.frameworks().find(kill.framework);
   const Slot slot = owner == kNoSlot ? kNoSlot : master_.task_table().find(owner, kill.task);
   if (slot == kNoSlot) return;
   const TaskRecord& task = master_.task_table()[slot];
   const TaskId id{kill.framework, kill.task};
-  if (tasks_.find(id) == nullptr) note_state(id, {.state = task.state});
-  Known& known = tasks_[id];
+  if (tasks_.find(id) == nullptr) record_state(id, {.state = task.state});
+  TaskEntry& known = tasks_[id];
   if (std::exchange(known.preemption, kill.preemption) || !keeps_news_) return;
   StatusDetails details;
   details.healthy = known.changes.back().healthy;
@@ -123,31 +123,31 @@ void MasterHistory::handled(const Handled& what, std::span<const Want> wants) {
   read_news(what, wants);
   if (what.event.kind() == kind_of<Update>) {
     const StatusUpdate& status = what.event.as<Update>().status;
-    note_update(status, status.timestamp);
-    if (unacknowledged_.contains(status.agent)) note_unacknowledged(status.agent);
+    record_update(status, status.timestamp);
+    if (unacknowledged_.contains(status.agent)) record_unacknowledged(status.agent);
   }
   if (what.event.kind() == kind_of<RegisterAgent>) {
-    note_reported(what.event.as<RegisterAgent>());
+    record_reported(what.event.as<RegisterAgent>());
   }
   for (const Want& want : wants) {
-    if (want.verb == Want::Verb::Send) note_sent(want.body, what.now);
-    if (want.verb == Want::Verb::Persist) note_record(want, what.now);
+    if (want.verb == Want::Verb::Send) record_sent(want.body, what.now);
+    if (want.verb == Want::Verb::Persist) on_registry_record(want, what.now);
   }
   count_removed();
   forget_unshown(what.now);
   next_.handled(what, wants);
 }
 
-void MasterHistory::note_record(const Want& want, Time now) {
+void MasterHistory::on_registry_record(const Want& want, Time now) {
   const auto note_deleted = [this](AgentId agent) {
     agents_.erase(agent);
-    note_unacknowledged(agent);
+    record_unacknowledged(agent);
     if (source_ != nullptr) deleted_.push_back(agent);
   };
   if (const auto* const removed = std::get_if<FrameworkRemoved>(&*want.record)) {
-    note_completed(removed->framework, now);
+    record_completed(removed->framework, now);
   } else if (const auto* const unreachable = std::get_if<AgentUnreachable>(&*want.record)) {
-    note_unacknowledged(unreachable->agent);
+    record_unacknowledged(unreachable->agent);
   } else if (const auto* const gone = std::get_if<AgentGone>(&*want.record)) {
     note_deleted(gone->agent);
   } else if (const auto* const forgotten = std::get_if<AgentForgotten>(&*want.record)) {
@@ -157,28 +157,28 @@ void MasterHistory::note_record(const Want& want, Time now) {
   }
 }
 
-void MasterHistory::note_sent(const Body& message, Time now) {
+void MasterHistory::record_sent(const Body& message, Time now) {
   switch (message.kind()) {
     case kind_of<AgentRegistered>:
-      return note_registration(agents_, message.as<AgentRegistered>().agent, now);
+      return record_registration(agents_, message.as<AgentRegistered>().agent, now);
     case kind_of<Subscribed>:
-      return note_registration(frameworks_, message.as<Subscribed>().framework, now);
+      return record_registration(frameworks_, message.as<Subscribed>().framework, now);
     case kind_of<KillTask>:
-      return note_victim(message.as<KillTask>(), now);
+      return record_victim(message.as<KillTask>(), now);
     case kind_of<AckForward>:
       // The acknowledgement may have completed a task on an agent that is being marked gone, so
       // refresh the unacknowledged tasks of such agents.
-      for (const AgentId agent : deleted_) note_unacknowledged(agent);
+      for (const AgentId agent : deleted_) record_unacknowledged(agent);
       return;
     case kind_of<RunTask>: {
       const auto& run = message.as<RunTask>();
-      note_state({run.framework, run.task->name}, {.state = TaskState::Staging, .at = now});
+      record_state({run.framework, run.task->name}, {.state = TaskState::Staging, .at = now});
       return;
     }
     case kind_of<RunTaskGroup>: {
       const auto& run = message.as<RunTaskGroup>();
       for (const Ref<TaskInfo>& task : run.tasks) {
-        note_state({run.framework, task->name}, {.state = TaskState::Staging, .at = now});
+        record_state({run.framework, task->name}, {.state = TaskState::Staging, .at = now});
       }
       return;
     }
@@ -189,7 +189,7 @@ void MasterHistory::note_sent(const Body& message, Time now) {
       // record it.
       if (status.reason == StatusReason::Reconciliation && !is_terminal(status.state)) return;
       if (reached_at(status.framework, status.task, status.state) != nullptr) return;
-      return note_update(status, now);
+      return record_update(status, now);
     }
     default:
       return;
@@ -199,7 +199,7 @@ void MasterHistory::note_sent(const Body& message, Time now) {
 // Records the task states that a registering agent reports. After a master failover, only the
 // agents know since when their tasks have been running. An agent that was upgraded may also report
 // more details about the containers than before.
-void MasterHistory::note_reported(const RegisterAgent& message) {
+void MasterHistory::record_reported(const RegisterAgent& message) {
   for (const RegisterAgent::Running& task : message.tasks) {
     if (!task.task || is_terminal(task.state)) continue;
     if (master_.frameworks().find(task.framework) == kNoSlot) continue;
@@ -219,22 +219,22 @@ void MasterHistory::note_reported(const RegisterAgent& message) {
       } else if (is_new && !is_terminal(earlier.state)) {
         // Copy the details to the earlier states too, because tools look for the container in them.
         if (task.details) earlier.partial_status = task.details->known;
-        note_state({task.framework, task.task->name}, earlier);
+        record_state({task.framework, task.task->name}, earlier);
       }
     }
     if (task.details) {
       present.healthy = task.details->healthy;
       present.partial_status = task.details->known;
     }
-    note_state({task.framework, task.task->name}, present);
+    record_state({task.framework, task.task->name}, present);
   }
   for (const PreemptedTask& victim : message.preempted) {
-    Known* const known = victim.ended ? nullptr : tasks_.find({victim.framework, victim.task});
+    TaskEntry* const known = victim.ended ? nullptr : tasks_.find({victim.framework, victim.task});
     if (known != nullptr) known->preemption = victim.cause;
   }
 }
 
-void MasterHistory::note_update(const StatusUpdate& status, Time at) {
+void MasterHistory::record_update(const StatusUpdate& status, Time at) {
   // Record the end of a preempted task as TASK_GONE, so that it is counted only once. An older
   // agent reports this end as TASK_KILLED, and an older framework is sent TASK_LOST.
   const bool renamed =
@@ -245,11 +245,11 @@ void MasterHistory::note_update(const StatusUpdate& status, Time at) {
     StatusUpdate gone = status;
     gone.state = TaskState::Gone;
     gone.reason = StatusReason::ContainerPreempted;
-    return note_update(gone, at);
+    return record_update(gone, at);
   }
   StateChange change = api::change_of(status);
   change.at = at;
-  const bool ended = note_state({status.framework, status.task}, change);
+  const bool ended = record_state({status.framework, status.task}, change);
   // Do not count the answer to a reconciliation as an ended task. A framework that asks about an
   // unknown task can get TASK_LOST for it.
   const bool answer =
@@ -257,13 +257,13 @@ void MasterHistory::note_update(const StatusUpdate& status, Time at) {
   if (ended && !answer) ended_(status);
 }
 
-bool MasterHistory::note_state(const TaskId& task, const StateChange& change) {
+bool MasterHistory::record_state(const TaskId& task, const StateChange& change) {
   const TaskState state = change.state;
-  Known& its = tasks_[task];
-  std::vector<StateChange>& states = its.changes;
+  TaskEntry& entry = tasks_[task];
+  std::vector<StateChange>& states = entry.changes;
   // TASK_STAGING begins a new task. Discard the record of any earlier task with the same name.
-  if (state == TaskState::Staging) its = {};
-  if (states.empty() || its.launch == 0) its.launch = launch_in(master_, task);
+  if (state == TaskState::Staging) entry = {};
+  if (states.empty() || entry.launch == 0) entry.launch = launch_in(master_, task);
   const auto before = std::find_if(states.begin(), states.end(),
                                    [&](const StateChange& one) { return one.state == state; });
   if (before != states.end()) {
@@ -286,8 +286,8 @@ void MasterHistory::forget_later(const TaskId& task) {
 }
 
 void MasterHistory::forget(const TaskId& task) {
-  const Known* const its = tasks_.find(task);
-  if (its != nullptr && is_terminal(its->changes.back().state)) tasks_.erase(task);
+  const TaskEntry* const entry = tasks_.find(task);
+  if (entry != nullptr && is_terminal(entry->changes.back().state)) tasks_.erase(task);
 }
 
 // Forgets the ended tasks that no page shows any more. The scan runs only when at least a quarter
@@ -313,8 +313,8 @@ void MasterHistory::forget_unshown(Time now) {
     const Slot slot = master_.frameworks().find(task.framework);
     if (slot == kNoSlot) {
       if (recent && completed.contains(task.framework)) return true;
-      const Known* const its = tasks_.find(task);
-      return its != nullptr && now - its->changes.back().at < kLateUpdateMax;
+      const TaskEntry* const entry = tasks_.find(task);
+      return entry != nullptr && now - entry->changes.back().at < kLateUpdateMax;
     }
     if (recent) return true;
     if (rank == shown_max + kSpareEndedTasks) {
@@ -333,7 +333,7 @@ void MasterHistory::forget_unshown(Time now) {
 
 // Moves a framework that is being removed to the completed frameworks. Its running tasks are
 // recorded as killed here, because their final updates will not be forwarded to any framework.
-void MasterHistory::note_completed(FrameworkId id, Time now) {
+void MasterHistory::record_completed(FrameworkId id, Time now) {
   const Slot slot = master_.frameworks().find(id);
   if (slot == kNoSlot || !master_.frameworks()[slot].info) return;
   const FrameworkRecord& framework = master_.frameworks()[slot];
@@ -347,7 +347,7 @@ void MasterHistory::note_completed(FrameworkId id, Time now) {
     completed.framework.completed.add({id, task.info, state}, tasks_max);
     // If the task has already ended, keep its recorded terminal update, which has the reason.
     if (is_terminal(task.state) && reached_at(id, task.name, state) != nullptr) return;
-    note_update(
+    record_update(
         {.framework = id,
          .task = task.name,
          .state = state,

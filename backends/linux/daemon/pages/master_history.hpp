@@ -57,7 +57,7 @@ class MasterHistory final : public Observer {
 
   // From this call on, adds the id of each task that gets a status update to `tasks`, for as long
   // as that set exists.
-  void note_updates_in(std::weak_ptr<std::set<TaskId>> tasks) { updated_ = std::move(tasks); }
+  void track_updates_in(std::weak_ptr<std::set<TaskId>> tasks) { updated_ = std::move(tasks); }
 
   [[nodiscard]] const RemovedTasks& removed() const { return removed_; }
   // Returns the framework's completed tasks. `framework` must be a record in the master's table or
@@ -112,33 +112,33 @@ class MasterHistory final : public Observer {
   }
 
  private:
-  struct Known {
+  struct TaskEntry {
     std::vector<StateChange> changes;
     std::uint32_t launch = 0;
     Ref<PreemptionCause> preemption;
   };
 
-  void note_update(const StatusUpdate& status, Time at);
-  void note_sent(const Body& message, Time now);
-  void note_victim(const KillTask& kill, Time now);
-  void note_reported(const RegisterAgent& message);
+  void record_update(const StatusUpdate& status, Time at);
+  void record_sent(const Body& message, Time now);
+  void record_victim(const KillTask& kill, Time now);
+  void record_reported(const RegisterAgent& message);
   // Records a state change of the task. Returns true if the change puts the task into a terminal
   // state that was not recorded for it before.
-  bool note_state(const TaskId& task, const StateChange& change);
-  void note_completed(FrameworkId id, Time now);
+  bool record_state(const TaskId& task, const StateChange& change);
+  void record_completed(FrameworkId id, Time now);
   void forget_later(const TaskId& task);
   void forget(const TaskId& task);
   void forget_unshown(Time now);
-  void note_record(const Want& want, Time now);
+  void on_registry_record(const Want& want, Time now);
 
   void read_news(const Handled& what, std::span<const Want> wants);
   // Builds the record of a removed task from its `last` update. If `last` has no timestamp, the
   // task reached that state earlier, and the change that was recorded then is used.
   [[nodiscard]] RemovedTask removed_task(const StatusUpdate& last, const Ref<TaskInfo>& info) const;
-  void note_task_removed(const MasterNews& news);
-  void note_unacknowledged(AgentId agent);
-  void note_agent_removed(AgentId agent);
-  void note_framework_removed(const MasterNews& news, Time now);
+  void on_task_removed(const MasterNews& change);
+  void record_unacknowledged(AgentId agent);
+  void on_agent_removed(AgentId agent);
+  void on_framework_removed(const MasterNews& change, Time now);
   void end_unreachable(AgentId agent, TaskState state, StatusReason reason, Time now);
   void add_ended(RemovedTask task);
   void announce(const RemovedTask& task, const Ref<FrameworkInfo>& owner, TaskState state,
@@ -152,7 +152,7 @@ class MasterHistory final : public Observer {
   Time elected_;
   std::map<AgentId, Registration> agents_;
   std::map<FrameworkId, Registration> frameworks_;
-  Lookup<TaskId, Known> tasks_;
+  Lookup<TaskId, TaskEntry> tasks_;
   // The ended tasks, in the order in which they will be erased from `tasks_`.
   std::deque<TaskId> ended_tasks_;
   // The number of tasks that have ended since forget_unshown() last scanned `ended_tasks_`.

@@ -11,9 +11,9 @@ namespace meseta {
 
 namespace {
 
-bool is_removal_with_agent(const MasterNews& news) {
-  const StatusUpdate& status = news.status;
-  return news.kind == MasterNews::Kind::TaskUpdated && status.source == StatusSource::Master &&
+bool is_removal_with_agent(const MasterNews& change) {
+  const StatusUpdate& status = change.status;
+  return change.kind == MasterNews::Kind::TaskUpdated && status.source == StatusSource::Master &&
          (status.reason == StatusReason::AgentRemoved ||
           status.reason == StatusReason::AgentRemovedByOperator);
 }
@@ -63,22 +63,22 @@ void MasterHistory::read_news(const Handled& what, std::span<const Want> wants) 
   const Time now = what.now;
   std::vector<MasterNews> all = source_->take_news();
   if (news_reader_) news_reader_(what, wants, all);
-  for (MasterNews& news : all) {
-    const StatusUpdate& status = news.status;
-    if (news.kind == MasterNews::Kind::TaskUpdated && !updated_.expired())
+  for (MasterNews& change : all) {
+    const StatusUpdate& status = change.status;
+    if (change.kind == MasterNews::Kind::TaskUpdated && !updated_.expired())
       updated_.lock()->insert({status.framework, status.task});
-    if (news.kind == MasterNews::Kind::AgentAdded) {
+    if (change.kind == MasterNews::Kind::AgentAdded) {
       added.push_back(status.agent);
-    } else if (news.kind == MasterNews::Kind::AgentRemoved) {
-      note_agent_removed(status.agent);
-    } else if (news.kind == MasterNews::Kind::FrameworkRemoved) {
-      note_framework_removed(news, now);
-    } else if (news.kind == MasterNews::Kind::TaskAdded) {
+    } else if (change.kind == MasterNews::Kind::AgentRemoved) {
+      on_agent_removed(status.agent);
+    } else if (change.kind == MasterNews::Kind::FrameworkRemoved) {
+      on_framework_removed(change, now);
+    } else if (change.kind == MasterNews::Kind::TaskAdded) {
       removed_.erase_unreachable(status.framework, status.task);
-    } else if (is_removal_with_agent(news)) {
-      note_task_removed(news);
+    } else if (is_removal_with_agent(change)) {
+      on_task_removed(change);
     }
-    if (keeps_news_) news_.push_back(std::move(news));
+    if (keeps_news_) news_.push_back(std::move(change));
   }
   // These agents have reported their tasks by this point, so their remaining unreachable tasks have
   // ended. The states used here and below are the ones that reconciliation would report.
@@ -111,17 +111,17 @@ RemovedTask MasterHistory::removed_task(const StatusUpdate& last, const Ref<Task
   return task;
 }
 
-void MasterHistory::note_task_removed(const MasterNews& news) {
-  RemovedTask task = removed_task(news.status, news.task);
+void MasterHistory::on_task_removed(const MasterNews& change) {
+  RemovedTask task = removed_task(change.status, change.task);
   if (!is_terminal(task.state())) {
-    if (news.framework && !news.framework->partition_aware) {
-      uncounted_.push_back(news.status);
+    if (change.framework && !change.framework->partition_aware) {
+      uncounted_.push_back(change.status);
       uncounted_.back().state = TaskState::Lost;
     }
     return removed_.add_unreachable(std::move(task));
   }
   add_ended(std::move(task));
-  uncounted_.push_back(news.status);
+  uncounted_.push_back(change.status);
 }
 
 void MasterHistory::add_ended(RemovedTask task) {
@@ -133,7 +133,7 @@ void MasterHistory::add_ended(RemovedTask task) {
 
 // Remembers the agent's tasks that have ended but are not acknowledged yet. The master produces no
 // news for these tasks when it removes the agent, because their state does not change.
-void MasterHistory::note_unacknowledged(AgentId agent) {
+void MasterHistory::record_unacknowledged(AgentId agent) {
   const Slot slot = master_.agents().find(agent);
   if (source_ == nullptr || slot == kNoSlot) return;
   std::vector<RemovedTask>& tasks = unacknowledged_[agent];
@@ -147,7 +147,7 @@ void MasterHistory::note_unacknowledged(AgentId agent) {
   });
 }
 
-void MasterHistory::note_agent_removed(AgentId agent) {
+void MasterHistory::on_agent_removed(AgentId agent) {
   auto noted = unacknowledged_.extract(agent);
   if (noted.empty()) return;
   const Registry::Agent* const known = master_.registry().agent(agent);
@@ -163,11 +163,11 @@ void MasterHistory::note_agent_removed(AgentId agent) {
   }
 }
 
-void MasterHistory::note_framework_removed(const MasterNews& news, Time now) {
-  for (const auto& [key, task] : removed_.of(news.status.framework).unreachable) {
-    announce(*task, news.framework, TaskState::Killed, StatusReason::FrameworkRemoved, now);
+void MasterHistory::on_framework_removed(const MasterNews& change, Time now) {
+  for (const auto& [key, task] : removed_.of(change.status.framework).unreachable) {
+    announce(*task, change.framework, TaskState::Killed, StatusReason::FrameworkRemoved, now);
   }
-  removed_.erase(news.status.framework);
+  removed_.erase(change.status.framework);
 }
 
 // Moves the agent's unreachable tasks to `state`. If `state` is terminal, the tasks join the
@@ -206,16 +206,16 @@ void MasterHistory::count_removed() {
   for (const StatusUpdate& status : std::exchange(uncounted_, {})) {
     const std::span<const StateChange> all = changes(status.framework, status.task);
     const auto ends = [](const StateChange& one) { return is_terminal(one.state); };
-    if (std::none_of(all.begin(), all.end(), ends)) note_update(status, status.timestamp);
+    if (std::none_of(all.begin(), all.end(), ends)) record_update(status, status.timestamp);
   }
 }
 
 // Adds to `completed` the framework's tasks that were removed with their agents. Unreachable tasks
 // are recorded as killed, like the framework's other tasks.
 void MasterHistory::add_removed_tasks(CompletedFramework& completed) const {
-  const RemovedTasks::OfFramework& its = removed_.of(completed.framework.id);
-  completed.removed = its.ended;
-  for (const auto& [key, task] : its.unreachable) {
+  const RemovedTasks::FrameworkTasks& tasks = removed_.of(completed.framework.id);
+  completed.removed = tasks.ended;
+  for (const auto& [key, task] : tasks.unreachable) {
     completed.removed.add(
         {completed.framework.completed.added() + completed.removed.added(),
          std::make_shared<const RemovedTask>(

@@ -67,7 +67,8 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
   if (const auto format = metric_format_of(path)) {
     const MasterStatus status = info_.master_status();
     auto statuses = format == MetricFormat::Prometheus ? source_.all() : ServiceSource::Statuses();
-    std::erase_if(statuses, [&](const auto& one) { return !source_.shows(one.first, reader); });
+    std::erase_if(statuses,
+                  [&](const auto& one) { return !source_.is_visible(one.first, reader); });
     return metrics_page({.master = master_,
                          .counters = counters_,
                          .uptime = loop_clock_.now() - since_,
@@ -102,14 +103,14 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
   if (!master_.leading()) return refused(503, "This master is not the leader");
   if (const auto valid = check_parameters(path, request); !valid)
     return refused(400, valid.error().message);
-  const bool large = master_.tasks() + master_.registry().agents().size() >= kSharedFrom;
-  return large ? shared_page(path, request, reader) : own_page(path, request, reader);
+  const bool large = master_.tasks() + master_.registry().agents().size() >= kShareThreshold;
+  return large ? shared_page(path, request, reader) : unshared_page(path, request, reader);
 }
 
-void MasterPages::follow(Reactor& reactor, ServiceSource source) {
+void MasterPages::start_timeline(Reactor& reactor, ServiceSource source) {
   source_ = std::move(source);
   timeline_ = std::make_shared<ClusterTimeline>(master_, master_history_.removed(), source_);
-  timeline_->keep(reactor);
+  timeline_->start_sampling(reactor);
 }
 
 bool MasterPages::make_room() {
@@ -118,14 +119,14 @@ bool MasterPages::make_room() {
   const auto slowest = std::min_element(
       writers_.begin(), writers_.end(),
       [](const auto& a, const auto& b) { return a.lock()->read < b.lock()->read; });
-  if (clock_.now() - slowest->lock()->read < kStalledFrom) return false;
+  if (clock_.now() - slowest->lock()->read < kStallTimeout) return false;
   slowest->lock()->writer = nullptr;
   writers_.erase(slowest);
   return true;
 }
 
-HttpResponse MasterPages::own_page(std::string_view path, const HttpRequest& request,
-                                   const Subject& reader) {
+HttpResponse MasterPages::unshared_page(std::string_view path, const HttpRequest& request,
+                                        const Subject& reader) {
   if (!make_room())
     return refused(503, "Too many pages are being written: at most " + std::to_string(kPagesMax) +
                             " at the same time");
@@ -150,7 +151,7 @@ HttpResponse MasterPages::shared_page(std::string_view path, const HttpRequest& 
   if (request.header_list("Cache-Control").find("no-cache") == std::string_view::npos) {
     if (auto joined = shared_.join(key, reader)) return *std::move(joined);
   }
-  HttpResponse response = own_page(path, request, reader);
+  HttpResponse response = unshared_page(path, request, reader);
   if (!response.rest) return response;
   // Abort the answer if the epoch or the ACLs change. With new ACLs, the first reader might be
   // allowed to see more than the readers that share its answer.

@@ -47,10 +47,10 @@ class Reactor;
 class MasterPages {
  public:
   static constexpr std::size_t kPagesMax = 64;
-  static constexpr Duration kStalledFrom = seconds(1);
+  static constexpr Duration kStallTimeout = seconds(1);
   // Answers are shared between readers if the cluster has at least this many agents and tasks in
   // total. In a smaller cluster a page is cheap, so each reader gets the very latest state.
-  static constexpr std::size_t kSharedFrom = 1'000;
+  static constexpr std::size_t kShareThreshold = 1'000;
 
   // The caller must attach master_history() to the event loop as an observer of the master. Every
   // observed event is also passed on to `next`.
@@ -76,7 +76,7 @@ class MasterPages {
   [[nodiscard]] MasterHistory& master_history() { return master_history_; }
   // Starts sampling for /timeline. `source` provides the services that the timeline and the metrics
   // include.
-  void follow(Reactor& reactor, ServiceSource source);
+  void start_timeline(Reactor& reactor, ServiceSource source);
 
  private:
   struct OpenPage {
@@ -86,10 +86,10 @@ class MasterPages {
   };
 
   // Returns true if one more page can be written. At the limit, it aborts a page whose reader has
-  // stalled for at least kStalledFrom, and returns false if there is no such page.
+  // stalled for at least kStallTimeout, and returns false if there is no such page.
   [[nodiscard]] bool make_room();
-  [[nodiscard]] HttpResponse own_page(std::string_view path, const HttpRequest& request,
-                                      const Subject& reader);
+  [[nodiscard]] HttpResponse unshared_page(std::string_view path, const HttpRequest& request,
+                                           const Subject& reader);
   [[nodiscard]] HttpResponse shared_page(std::string_view path, const HttpRequest& request,
                                          const Subject& reader);
   void add_steps(std::string_view path, const Page& page) const;

@@ -194,11 +194,11 @@ void MasterReader::add_to_roles(const FrameworkRecord& framework, Roles& roles) 
   }
   if (!view_.sees(framework)) return;
   // A framework that has left a role is still listed in that role while it uses resources there.
-  std::set<Text> its(framework.info->roles.begin(), framework.info->roles.end());
+  std::set<Text> listed_roles(framework.info->roles.begin(), framework.info->roles.end());
   for (const Text& role : framework.roles) {
-    if (!master_.allocator()->used(framework.id, role).empty()) its.insert(role);
+    if (!master_.allocator()->used(framework.id, role).empty()) listed_roles.insert(role);
   }
-  for (const Text& role : its) {
+  for (const Text& role : listed_roles) {
     roles[role].frameworks.push_back(known_as(framework.id, framework.info));
     roles[role].always_listed = true;
   }
@@ -245,11 +245,11 @@ std::vector<api::DrainingMachine> MasterReader::draining_machines() const {
     const Registry::Agent* const known = master_.registry().agent(agent);
     const auto place = known == nullptr ? std::nullopt : index.find(*known->info);
     if (!place) continue;
-    for (const auto& [id, said] : answers) {
+    for (const auto& [id, answer] : answers) {
       const Slot slot = master_.frameworks().find(id);
       if (slot == kNoSlot || !view_.sees(master_.frameworks()[slot])) continue;
       all[*place].answers.push_back(
-          {known_as(id, master_.frameworks()[slot].info), said.accepted, said.at});
+          {known_as(id, master_.frameworks()[slot].info), answer.accepted, answer.at});
     }
   }
   return all;

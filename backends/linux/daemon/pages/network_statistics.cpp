@@ -74,7 +74,7 @@ void put_qdisc(const netlink::QdiscState& state, const Put& put) {
 
 // Returns true for the few SNMP counters that indicate network problems. Exporting all of the
 // roughly eighty counters would make the metrics too large.
-bool shows_trouble(std::string_view counter) {
+bool is_error_counter(std::string_view counter) {
   return counter == "RetransSegs" || counter == "AttemptFails" || counter == "EstabResets" ||
          counter == "InErrs" || counter == "InErrors" || counter == "RcvbufErrors";
 }
@@ -100,7 +100,7 @@ void write_container_network_metrics(const std::string& id, const NetworkUsage& 
   }
   for (const NetworkUsage::Protocol& protocol : usage.protocols) {
     for (const auto& [event, value] : protocol.counters) {
-      if (!shows_trouble(event)) continue;
+      if (!is_error_counter(event)) continue;
       out.add({key + "{protocol}_{event}", name + "protocol_errors_total",
                "SNMP counters that indicate problems."},
               {id, protocol.name, event}, static_cast<std::uint64_t>(value));

@@ -46,7 +46,7 @@ class StateCounts {
   void add(TaskState state) { ++counts_[static_cast<std::size_t>(state)]; }
   void write(JsonWriter& json) const;
   // Like write(), but leaves out the states whose count is zero.
-  void write_present(JsonWriter& json) const;
+  void write_nonzero(JsonWriter& json) const;
 
  private:
   std::array<std::uint64_t, kTaskStates> counts_{};

@@ -20,35 +20,35 @@ CompletedTasks::Entry CompletedTasks::nth(std::uint64_t number) const {
   return task == nullptr ? Entry{} : Entry{task->task, task->state, nullptr};
 }
 
-const RemovedTasks::OfFramework& RemovedTasks::of(FrameworkId framework) const {
-  static const OfFramework kNone;
+const RemovedTasks::FrameworkTasks& RemovedTasks::of(FrameworkId framework) const {
+  static const FrameworkTasks kNone;
   const auto found = frameworks_.find(framework);
   return found == frameworks_.end() ? kNone : found->second;
 }
 
 SharedRemovedTask RemovedTasks::unreachable(FrameworkId framework, const Text& name) const {
-  const OfFramework& its = of(framework);
-  const auto key = its.keys.find(name);
-  return key == its.keys.end() ? nullptr : its.unreachable.at(key->second);
+  const FrameworkTasks& tasks = of(framework);
+  const auto key = tasks.keys.find(name);
+  return key == tasks.keys.end() ? nullptr : tasks.unreachable.at(key->second);
 }
 
 std::uint64_t RemovedTasks::in_state_unreachable() const {
   std::uint64_t count = 0;
-  for (const auto& [id, its] : frameworks_) count += its.in_state_unreachable;
+  for (const auto& [id, tasks] : frameworks_) count += tasks.in_state_unreachable;
   return count;
 }
 
 void RemovedTasks::add_unreachable(RemovedTask task) {
   const auto shared = std::make_shared<const RemovedTask>(std::move(task));
   erase_unreachable(shared->framework, shared->info->name);
-  OfFramework& its = frameworks_[shared->framework];
+  FrameworkTasks& tasks = frameworks_[shared->framework];
   const std::uint64_t key = next_key_++;
-  its.unreachable.emplace(key, shared);
-  its.keys.emplace(shared->info->name, key);
+  tasks.unreachable.emplace(key, shared);
+  tasks.keys.emplace(shared->info->name, key);
   by_agent_.emplace(std::pair(shared->agent, key), shared);
-  if (shared->state() == TaskState::Unreachable) ++its.in_state_unreachable;
-  if (its.unreachable.size() <= kUnreachableMax) return;
-  const SharedRemovedTask oldest = its.unreachable.begin()->second;
+  if (shared->state() == TaskState::Unreachable) ++tasks.in_state_unreachable;
+  if (tasks.unreachable.size() <= kUnreachableMax) return;
+  const SharedRemovedTask oldest = tasks.unreachable.begin()->second;
   erase_unreachable(oldest->framework, oldest->info->name);
 }
 
@@ -61,11 +61,11 @@ void RemovedTasks::add_ended(RemovedTask task, const Recent<CompletedTask>& kept
 void RemovedTasks::erase_unreachable(FrameworkId framework, const Text& name) {
   const SharedRemovedTask task = unreachable(framework, name);
   if (!task) return;
-  OfFramework& its = frameworks_[framework];
-  const std::uint64_t key = its.keys.extract(name).mapped();
-  its.unreachable.erase(key);
+  FrameworkTasks& tasks = frameworks_[framework];
+  const std::uint64_t key = tasks.keys.extract(name).mapped();
+  tasks.unreachable.erase(key);
   by_agent_.erase({task->agent, key});
-  if (task->state() == TaskState::Unreachable) --its.in_state_unreachable;
+  if (task->state() == TaskState::Unreachable) --tasks.in_state_unreachable;
 }
 
 std::vector<SharedRemovedTask> RemovedTasks::take_unreachable(AgentId agent) {

@@ -76,7 +76,7 @@ class RemovedTasks {
   // The maximum number of unreachable tasks that are kept for each framework.
   static constexpr std::size_t kUnreachableMax = 1'000;
 
-  struct OfFramework {
+  struct FrameworkTasks {
     // The tasks on unreachable agents, keyed by a sequence number, the oldest first. They include
     // tasks that had ended but whose last update was not acknowledged.
     std::map<std::uint64_t, SharedRemovedTask> unreachable;
@@ -86,7 +86,7 @@ class RemovedTasks {
     Recent<CompletedTasks::Numbered> ended;
   };
 
-  [[nodiscard]] const OfFramework& of(FrameworkId framework) const;
+  [[nodiscard]] const FrameworkTasks& of(FrameworkId framework) const;
   // Returns the framework's task with this name on an unreachable agent, or null if there is none.
   [[nodiscard]] SharedRemovedTask unreachable(FrameworkId framework, const Text& name) const;
   // Returns the number of tasks in the state TASK_UNREACHABLE, over all frameworks.
@@ -104,8 +104,8 @@ class RemovedTasks {
   void erase(FrameworkId framework);
 
  private:
-  std::map<FrameworkId, OfFramework> frameworks_;
-  // An index of all unreachable tasks, by their agent and their key in OfFramework::unreachable.
+  std::map<FrameworkId, FrameworkTasks> frameworks_;
+  // An index of all unreachable tasks, by their agent and their key in FrameworkTasks::unreachable.
   std::map<std::pair<AgentId, std::uint64_t>, SharedRemovedTask> by_agent_;
   std::uint64_t next_key_ = 0;
 };

@@ -56,13 +56,13 @@ struct Place {
   std::string file;  // The path within the sandbox. Empty for the sandbox itself.
 };
 
-bool take(std::string_view& path, std::string_view word) {
+bool consume_prefix(std::string_view& path, std::string_view word) {
   if (!path.starts_with(word)) return false;
   path.remove_prefix(word.size());
   return true;
 }
 
-std::string take_name(std::string_view& path) {
+std::string consume_name(std::string_view& path) {
   const std::string_view name = path.substr(0, path.find('/'));
   path.remove_prefix(std::min(path.size(), name.size() + 1));
   return std::string(name);
@@ -71,12 +71,12 @@ std::string take_name(std::string_view& path) {
 // Parses a path of the form `frameworks/F/executors/T/runs/RUN/FILE`.
 std::optional<Place> place_of(std::string_view path) {
   Place place;
-  if (!take(path, "frameworks/")) return std::nullopt;
-  place.framework = take_name(path);
-  if (!take(path, "executors/")) return std::nullopt;
-  place.executor = take_name(path);
-  if (!take(path, "runs/")) return std::nullopt;
-  place.run = take_name(path);
+  if (!consume_prefix(path, "frameworks/")) return std::nullopt;
+  place.framework = consume_name(path);
+  if (!consume_prefix(path, "executors/")) return std::nullopt;
+  place.executor = consume_name(path);
+  if (!consume_prefix(path, "runs/")) return std::nullopt;
+  place.run = consume_name(path);
   place.file = path;
   return place;
 }
@@ -87,7 +87,7 @@ std::optional<Place> place_of(std::string_view path) {
 // previous release is in the framework folder that that release created. Returns an empty list for
 // any other kind of path.
 std::vector<Place> virtual_places(std::string_view path) {
-  if (!take(path, "/")) return {};
+  if (!consume_prefix(path, "/")) return {};
   const std::optional<Place> named = place_of(path);
   if (!named || named->run != "latest") return {};
   std::vector<Place> places;
@@ -102,8 +102,8 @@ std::vector<Place> virtual_places(std::string_view path) {
 bool is_entry(const std::string& name) { return !name.empty() && name != "." && name != ".."; }
 
 std::optional<Place> place_below(const std::string& work, std::string_view path) {
-  if (!take(path, work + "/slaves/")) return std::nullopt;
-  const std::string agent = take_name(path);
+  if (!consume_prefix(path, work + "/slaves/")) return std::nullopt;
+  const std::string agent = consume_name(path);
   std::optional<Place> place = place_of(path);
   // Refuse a run whose name has a dot, because the folder `RUN.root` is not a sandbox; see
   // own_file_system.hpp.
@@ -126,24 +126,24 @@ struct Found {
   // The opened file or folder. The descriptor is negative if nothing was found.
   Descriptor file{-1};
   std::set<unsigned> users;  // The user ids of the sandbox's owners.
-  struct stat about {};
+  struct stat status {};
   // The timestamp index of the file, if the file is a `stdout` or `stderr` that has one.
   Descriptor times{-1};
 };
 
 // Resolves `tasks/T/FILE` to `containers/C/FILE`, if the link `tasks/T` has exactly that form. T is
 // the name of the task, or its encoded form.
-std::string with_member(int sandbox, const std::string& file) {
+std::string resolve_task_link(int sandbox, const std::string& file) {
   std::string_view rest = file;
-  if (!take(rest, std::string(kMemberLinks) + "/")) return file;
-  const std::string task = take_name(rest);
+  if (!consume_prefix(rest, std::string(kMemberLinks) + "/")) return file;
+  const std::string task = consume_name(rest);
   for (const std::string& name : {task, encoded_file_name(task)}) {
     std::array<char, NAME_MAX> link{};
     const std::string path = std::string(kMemberLinks) + "/" + name;
     const ssize_t size = readlinkat(sandbox, path.c_str(), link.data(), link.size());
     std::string_view to(link.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0)));
     const std::string all = std::string(kMemberSandboxes) + "/";
-    if (take(to, "../" + all) && is_entry(std::string(to)) &&
+    if (consume_prefix(to, "../" + all) && is_entry(std::string(to)) &&
         to.find('/') == std::string_view::npos) {
       return all + std::string(to) + "/" + std::string(rest);
     }
@@ -171,12 +171,12 @@ std::set<unsigned> users_of(const fs::path& folder, int sandbox, const std::stri
   if (fstat(sandbox, &about) != 0) return {};
   if (!has_members(sandbox)) return {about.st_uid};
   std::string_view rest = file;
-  if (!take(rest, std::string(kMemberSandboxes) + "/") || rest.empty()) {
+  if (!consume_prefix(rest, std::string(kMemberSandboxes) + "/") || rest.empty()) {
     std::set<unsigned> users = users_with_traversal(folder);
     // Fall back to the folder's owner, because the file system may not support access lists.
     return users.empty() ? std::set{about.st_uid} : users;
   }
-  const std::string name = take_name(rest);
+  const std::string name = consume_name(rest);
   const Descriptor member =
       open_within(sandbox, std::string(kMemberSandboxes) + "/" + name, O_PATH, kBelowWithoutLinks);
   const bool there = name.find('.') == std::string::npos && fstat(member.get(), &about) == 0;
@@ -245,7 +245,8 @@ Found open_sandbox(const std::string& work, const fs::path& folder, const std::s
   if (sandbox.get() < 0) return {};
   // Normalize the path only once, so that the owner is checked for the same file that is then
   // opened.
-  const std::string path = with_member(sandbox.get(), fs::path(file).lexically_normal().string());
+  const std::string path =
+      resolve_task_link(sandbox.get(), fs::path(file).lexically_normal().string());
   std::set<unsigned> users = users_of(folder, sandbox.get(), path);
   if (users.empty()) return {};
   if (may_be_in_volume(sandbox.get(), path)) {
@@ -306,8 +307,8 @@ tl::expected<Found, HttpResponse> find_log(const std::vector<std::string>& logs,
     found.file =
         Descriptor(open(log_file_path().c_str(), O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC));
   }
-  if (found.file.get() >= 0 && fstat(found.file.get(), &found.about) == 0 &&
-      S_ISREG(found.about.st_mode))
+  if (found.file.get() >= 0 && fstat(found.file.get(), &found.status) == 0 &&
+      S_ISREG(found.status.st_mode))
     return found;
   return tl::unexpected(refused(404, "Unknown file: " + path));
 }
@@ -321,8 +322,8 @@ tl::expected<Found, HttpResponse> find_file(const std::vector<std::string>& work
   for (const std::string& work : works) {
     for (const Place& place : places_in(work, path)) {
       Found found = open_in(work, place);
-      if (found.file.get() < 0 || fstat(found.file.get(), &found.about) != 0 ||
-          (found.about.st_mode & S_IFMT) != kind) {
+      if (found.file.get() < 0 || fstat(found.file.get(), &found.status) != 0 ||
+          (found.status.st_mode & S_IFMT) != kind) {
         continue;
       }
       for (const std::string& user : user_names(found.users)) {
@@ -494,7 +495,7 @@ HttpResponse SandboxFiles::download(const HttpRequest& request, const Approver& 
   const auto found =
       is_log(path) ? find_log(logs(), path, reader) : find_file(works_, path, S_IFREG, reader);
   if (!found) return found.error();
-  const auto size = static_cast<std::size_t>(found->about.st_size);
+  const auto size = static_cast<std::size_t>(found->status.st_size);
   if (size > kDownloadMax)
     return refused(413, "The file is too large to download: expected at most " +
                             std::to_string(kDownloadMax) + " bytes; use /files/read");

@@ -21,7 +21,7 @@ struct SharedAnswers::Answer {
   };
 
   std::string key;
-  Fits fits;
+  CanJoin can_join;
   HttpResponse source;
   Time begun;
   bool open = true;  // True while new readers can join this answer.
@@ -65,21 +65,21 @@ std::optional<HttpResponse> SharedAnswers::join(const std::string& key, const Su
   drop_old_parts();
   // Choose the newest matching answer, so that a reader never gets older data than it got before.
   const auto found = std::find_if(answers_.rbegin(), answers_.rend(), [&](const auto& answer) {
-    return answer->open && answer->key == key && answer->fits(reader);
+    return answer->open && answer->key == key && answer->can_join(reader);
   });
   if (found == answers_.rend()) return std::nullopt;
   ++joined_;
   return add_reader(*found);
 }
 
-HttpResponse SharedAnswers::share(std::string key, Fits fits, HttpResponse response) {
+HttpResponse SharedAnswers::share(std::string key, CanJoin fits, HttpResponse response) {
   drop_old_parts();
   const auto open = std::count_if(answers_.begin(), answers_.end(),
                                   [](const auto& answer) { return answer->open; });
   if (static_cast<std::size_t>(open) >= limits_.answers_max) return response;
   return add_reader(
       answers_.emplace_back(std::make_shared<Answer>(Answer{.key = std::move(key),
-                                                            .fits = std::move(fits),
+                                                            .can_join = std::move(fits),
                                                             .source = std::move(response),
                                                             .begun = clock_.now()})));
 }

@@ -36,7 +36,7 @@ class SharedAnswers {
     // The maximum number of readers of all answers together. Each reader holds a copy of one part.
     std::size_t readers_max = 1'000;
   };
-  using Fits = std::function<bool(const Subject& reader)>;
+  using CanJoin = std::function<bool(const Subject& reader)>;
 
   // The responses that this object returns must not be read after the object has been destroyed.
   SharedAnswers(const Clock& clock, Limits limits) : clock_(clock), limits_(limits) {}
@@ -48,7 +48,7 @@ class SharedAnswers {
   [[nodiscard]] std::optional<HttpResponse> join(const std::string& key, const Subject& reader);
   // Makes `response` available to other readers under `key`, and returns the response for its first
   // reader. The whole body must come from `response.rest`.
-  [[nodiscard]] HttpResponse share(std::string key, Fits fits, HttpResponse response);
+  [[nodiscard]] HttpResponse share(std::string key, CanJoin fits, HttpResponse response);
   // Frees the parts that no reader needs or that exceed the memory limit, and the unfinished
   // answers that all their readers have left.
   void drop_old_parts();

@@ -26,7 +26,7 @@ std::string_view agent_state_word(const Page& page, const AgentRecord& record,
   if (agent.drain) return agent.drained ? "drained" : "draining";
   if (agent.deactivated) return "deactivated";
   if (!agent.connected) return "disconnected";
-  return page.info.agent_trouble(record.node).empty() ? "active" : "degraded";
+  return page.info.degraded_reason(record.node).empty() ? "active" : "degraded";
 }
 
 // Adds the agent's tasks to the cluster's `sums`, and returns the sums for this agent alone.
@@ -89,7 +89,7 @@ void write_cluster_sums(const ClusterSums& sums, JsonWriter& json) {
   json.key("connected_inactive_slaves").number(sums.connected_inactive);
   json.key("frameworks").number(sums.frameworks);
   json.key("tasks").open_object(JsonWriter::Shape::Flat);
-  sums.tasks.write_present(json);
+  sums.tasks.write_nonzero(json);
   json.close();
   json.key("waiting_tasks").number(sums.waiting);
   write_resources(sums.resources, json.key("resources"));
@@ -104,7 +104,7 @@ void write_brief_frameworks(const Page& page, const std::shared_ptr<ClusterSums>
     write_framework_info(page.state.framework(framework, framework.session.valid()), page.json);
     if (page.state.hides_details(framework)) page.json.key("other_team").boolean(true);
     if (const StateCounts* const tasks = sums->by_framework.find(framework.id))
-      tasks->write_present(page.json);
+      tasks->write_nonzero(page.json);
     page.json.close();
   });
   end(page);

@@ -156,7 +156,7 @@ class TaskList {
       return newest ? entry.generation < from.launch : entry.generation <= from.launch;
     });
     if (place == (newest ? all.begin() : all.end())) return;
-    const auto count = std::min(kWalkedAtOnce, newest ? place - all.begin() : all.end() - place);
+    const auto count = std::min(kPrefetchBatch, newest ? place - all.begin() : all.end() - place);
     const std::span<const Roster::Entry> part(newest ? place - count : place,
                                               static_cast<std::size_t>(count));
     if (newest) --place;

@@ -13,11 +13,11 @@ TaskRank::TaskRank(const Master& leader, const MasterHistory& master_history,
   const RolePriorities of_role = leader.allocator()->quotas().priorities(role);
   asked = of_role.asked(task.priority, owner.info->priority);
   priority = preemption ? preemption->victim_priority : std::min(asked, of_role.highest);
-  matters = leader.options().preemption.enabled || asked != 0 || priority != 0;
+  should_show = leader.options().preemption.enabled || asked != 0 || priority != 0;
 }
 
 void TaskRank::write(JsonWriter& json) const {
-  if (!matters) return;
+  if (!should_show) return;
   json.key("priority").fixed(priority, 0);
   if (asked > priority) json.key("priority_asked").fixed(asked, 0);
   if (!preemption) return;

@@ -22,7 +22,7 @@ struct TaskRank {
   Ref<PreemptionCause> preemption;
   // True if priorities are worth showing, because preemption is enabled or the task has a nonzero
   // priority.
-  bool matters = false;
+  bool should_show = false;
 };
 
 }  // namespace meseta

@@ -12,17 +12,18 @@ namespace meseta {
 namespace {
 
 // The history of a task's states, as a page shows it.
-struct Past {
+struct StateHistory {
   TaskHistory states;
   // The state changes that the agent has reported, for a task that ended under an earlier master.
   std::vector<MasterHistory::StateChange> reported;
   std::span<const MasterHistory::StateChange> changes;
 };
 
-Past past_of(const Page& page, const ShownTask& task) {
+StateHistory state_history_of(const Page& page, const ShownTask& task) {
   const FrameworkId framework = task.framework.id;
   const Text& name = task.info.name;
-  Past past{.states = {}, .reported = {}, .changes = page.master_history.changes(framework, name)};
+  StateHistory past{
+      .states = {}, .reported = {}, .changes = page.master_history.changes(framework, name)};
   if (task.removed != nullptr) {
     past.changes = task.removed->changes;
     for (const MasterHistory::StateChange& change : past.changes) past.states.add(change.state);
@@ -98,7 +99,7 @@ void write_task_fields(const std::string& framework, const TaskInfo& info, TaskS
 }
 
 api::StateChange latest_change(const Page& page, const ShownTask& task) {
-  const Past past = past_of(page, task);
+  const StateHistory past = state_history_of(page, task);
   const auto found = std::ranges::find(past.changes, task.state, &api::StateChange::state);
   if (found == past.changes.end()) return {.state = task.state};
   api::StateChange change = *found;
@@ -111,7 +112,7 @@ void write_task(const Page& page, const ShownTask& task, bool details) {
   JsonWriter& json = page.json;
   api::TaskDescription whole = MasterReader::task(task.framework, task.info, task.state);
   const TaskRank rank(page.master, page.master_history, task.framework, task.info, task.state);
-  Past past = past_of(page, task);
+  StateHistory past = state_history_of(page, task);
   if (details && rank.preemption && !past.changes.empty()) {
     past.reported = std::vector(past.changes.begin(), past.changes.end());
     past.reported.back().partial_status =

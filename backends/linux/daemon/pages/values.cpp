@@ -10,15 +10,17 @@ namespace {
 
 // The number of decimal places of a value that is stored in thousandths.
 constexpr unsigned kMilli = 3;
-constexpr std::array kKnown{KnownName::Cpus, KnownName::Gpus, KnownName::Mem, KnownName::Disk};
+constexpr std::array kStandardResources{KnownName::Cpus, KnownName::Gpus, KnownName::Mem,
+                                        KnownName::Disk};
 
 void write_scalars(const Quantities& scalars, JsonWriter& json) {
-  for (const KnownName name : kKnown) {
+  for (const KnownName name : kStandardResources) {
     json.key(ResourceName(name).view()).fixed(scalars.get(name).milli, kMilli);
   }
   scalars.for_each([&](const ResourceName& name, Quantity amount) {
     const bool written =
-        name.is_known() && std::find(kKnown.begin(), kKnown.end(), name.known()) != kKnown.end();
+        name.is_known() && std::find(kStandardResources.begin(), kStandardResources.end(),
+                                     name.known()) != kStandardResources.end();
     if (!written) json.key(name.view()).fixed(amount.milli, kMilli);
   });
 }
@@ -118,7 +120,7 @@ HttpResponse readiness(bool ready, const std::string& why_not) {
   return {.headers = {{"Content-Type", "text/plain"}}, .body = "ok\n"};
 }
 
-void StateCounts::write_present(JsonWriter& json) const {
+void StateCounts::write_nonzero(JsonWriter& json) const {
   for (std::size_t i = 0; i < counts_.size(); ++i) {
     if (counts_[i] > 0) json.key(to_string(static_cast<TaskState>(i))).number(counts_[i]);
   }

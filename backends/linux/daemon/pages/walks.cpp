@@ -94,7 +94,7 @@ void walk_tasks(const Page& page, FrameworkId of, VisitTask visit, std::function
             all.begin(), all.end(), [&](Roster::Entry entry) { return entry.generation < before; });
         if (last == all.begin()) return false;
         const std::span<const Roster::Entry> part(
-            last - std::min(last - all.begin(), kWalkedAtOnce), last);
+            last - std::min(last - all.begin(), kPrefetchBatch), last);
         before = part.front().generation;
         prefetch_tasks(page, part, true);
         walk_tasks(page, std::vector(part.begin(), part.end()), visit, Order::NewestFirst);

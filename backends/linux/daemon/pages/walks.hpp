@@ -56,7 +56,7 @@ using VisitTask = std::function<void(const ShownTask&)>;
 void walk_tasks(const Page& page, FrameworkId of, VisitTask visit, std::function<bool()> more = {});
 // The number of tasks that are prefetched into the CPU cache together, which is faster than loading
 // them one by one.
-inline constexpr std::ptrdiff_t kWalkedAtOnce = 64;
+inline constexpr std::ptrdiff_t kPrefetchBatch = 64;
 void prefetch_tasks(const Page& page, std::span<const Roster::Entry> which, bool descriptions);
 // Visits the task immediately, if it is still in the master's task table and the reader may see it.
 void visit_task(const Page& page, Roster::Entry place, const VisitTask& visit);

@@ -10,25 +10,25 @@ namespace meseta {
 
 void AgentHealth::add(NodeId agent, const std::string& folder) {
   agents_.push_back(agent);
-  if (std::exchange(folder_, folder).empty()) services_.reactor.after({}, [this] { look(); });
+  if (std::exchange(folder_, folder).empty()) services_.reactor.after({}, [this] { poll(); });
 }
 
-void AgentHealth::look() {
+void AgentHealth::poll() {
   if (DiskRoom::of(folder_).full()) {
     return collector_.run([this] {
       if (DiskRoom::of(folder_).full()) find_disk_user();
-      judge();
+      update_problem();
     });
   }
   disk_user_.clear();
   if (next_search_ != kTimeMax) next_search_ = {};
-  judge();
+  update_problem();
 }
 
-std::string AgentHealth::find_trouble() const {
+std::string AgentHealth::find_problem() const {
   for (const NodeId agent : agents_) {
-    const std::string& obstacle = services_.store.obstacle(agent);
-    if (!obstacle.empty()) return "its checkpoint cannot be written: " + obstacle;
+    const std::string& write_error = services_.store.obstacle(agent);
+    if (!write_error.empty()) return "its checkpoint cannot be written: " + write_error;
   }
   const std::string lack(DiskRoom::of(folder_).lack());
   if (lack.empty()) return "";
@@ -49,11 +49,11 @@ void AgentHealth::find_disk_user() {
       });
 }
 
-void AgentHealth::judge() {
-  services_.reactor.after(seconds(1), [this] { look(); });
-  const std::string trouble = find_trouble();
-  if (std::exchange(trouble_, trouble) == trouble) return;
-  for (const NodeId agent : agents_) services_.router.set_trouble(agent, trouble);
+void AgentHealth::update_problem() {
+  services_.reactor.after(seconds(1), [this] { poll(); });
+  const std::string trouble = find_problem();
+  if (std::exchange(problem_, trouble) == trouble) return;
+  for (const NodeId agent : agents_) services_.router.set_problem(agent, trouble);
   if (trouble.empty()) return services_.log.write(LogLevel::Info, "no_longer_degraded", {});
   services_.log.write(LogLevel::Error, "degraded", {{"why", trouble}});
 }

@@ -23,19 +23,19 @@ class AgentHealth {
   // Adds an agent to watch. The folders of all agents must be on the same disk.
   void add(NodeId agent, const std::string& folder);
   // Returns a description of the current problem, or an empty string if there is none.
-  [[nodiscard]] const std::string& trouble() const { return trouble_; }
+  [[nodiscard]] const std::string& problem() const { return problem_; }
 
  private:
-  void look();
-  [[nodiscard]] std::string find_trouble() const;
-  void judge();
+  void poll();
+  [[nodiscard]] std::string find_problem() const;
+  void update_problem();
   void find_disk_user();
 
   DaemonServices services_;
   SandboxGc& collector_;
   std::vector<NodeId> agents_;
   std::string folder_;
-  std::string trouble_;
+  std::string problem_;
   // The largest user of the disk, as found by the latest search. Empty while the disk is not full.
   std::string disk_user_;
   Time next_search_;

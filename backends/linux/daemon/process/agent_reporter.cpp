@@ -21,7 +21,7 @@ using services::Ability;
 
 constexpr Duration kAgentReportPause = seconds(2);
 
-services::Abilities lasting_abilities(const DaemonOptions& options, const HostLauncher& launcher) {
+services::Abilities fixed_abilities(const DaemonOptions& options, const HostLauncher& launcher) {
   services::Abilities all = launcher.abilities();
   all.user = own_user();
   const bool is_root = geteuid() == 0;
@@ -33,8 +33,8 @@ services::Abilities lasting_abilities(const DaemonOptions& options, const HostLa
            {"its agent has neither --secrets-dir nor a secrets module",
             "start an agent with --secrets-dir"});
   all.has.insert(Ability::RegistryLogins);
-  const std::string obstacle = options.containers.private_network->report().problem;
-  all.note(Ability::PrivateNetwork, obstacle.empty(), {obstacle, is_root ? "" : as_root});
+  const std::string problem = options.containers.private_network->report().problem;
+  all.note(Ability::PrivateNetwork, problem.empty(), {problem, is_root ? "" : as_root});
   all.has.insert(Ability::NetworkParts);
   return all;
 }
@@ -46,13 +46,13 @@ AgentReporter::AgentReporter(const DaemonServices& services, const DaemonOptions
     : services_(services),
       agents_(agents),
       docker_socket_(options.docker.socket),
-      lasting_(lasting_abilities(options, agents.launcher())) {
+      fixed_abilities_(fixed_abilities(options, agents.launcher())) {
   report();
 }
 
 void AgentReporter::report() {
   services_.reactor.after(kAgentReportPause, [this] { report(); });
-  services::Abilities abilities = lasting_;
+  services::Abilities abilities = fixed_abilities_;
   abilities.note(Ability::Conntrack, !system_program("conntrack").empty(),
                  {"conntrack is not installed", "install the conntrack package on that machine"});
   abilities.note(Ability::WorkingDisk, agents_.status().degraded.empty(),

@@ -23,7 +23,7 @@ class AgentReporter {
   DaemonServices services_;
   LocalAgents& agents_;
   std::string docker_socket_;
-  services::Abilities lasting_;  // The abilities that cannot change while the process runs.
+  services::Abilities fixed_abilities_;  // The abilities that cannot change while the process runs.
 };
 
 }  // namespace meseta

@@ -35,22 +35,22 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
   if (message.is<Update>()) {
     StatusUpdate status = message.as<Update>().status;
     const std::string executor = status.details ? api::executor_in(status.details->known) : "";
-    status.details =
-        completed({from, {status.framework, status.task}}, status.state, status.details, executor);
+    status.details = with_container({from, {status.framework, status.task}}, status.state,
+                                    status.details, executor);
     add_warning(from, status);
     add_health_failure(from, status);
     add_hint(from, status);
     add_limitation(from, status);
     add_inspection(from, status);
-    changes_.note(from, status);
+    changes_.record(from, status);
     message = bodies_.make(Update{std::move(status)});
   } else if (message.is<RegisterAgent>()) {
     RegisterAgent agent = message.as<RegisterAgent>();
     for (RegisterAgent::Running& task : agent.tasks) {
       const TaskInfo& info = *task.task;
       const Text& executor = info.executor ? info.executor->name : info.name;
-      task.details =
-          completed({from, {task.framework, info.name}}, task.state, task.details, executor.str());
+      task.details = with_container({from, {task.framework, info.name}}, task.state, task.details,
+                                    executor.str());
       add_earlier_changes(changes_.of(from, {task.framework, info.name}), task);
     }
     changes_.add_to(from, agent.completed);
@@ -65,16 +65,17 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
   next_.send(from, session, std::move(message));
 }
 
-Ref<StatusDetails> AgentTransport::completed(const Key& task, TaskState state,
-                                             const Ref<StatusDetails>& details,
-                                             const std::string& executor) {
+Ref<StatusDetails> AgentTransport::with_container(const Key& task, TaskState state,
+                                                  const Ref<StatusDetails>& details,
+                                                  const std::string& executor) {
   if (auto facts = launcher_.find_container(task.first, task.second, executor)) {
-    Known& its = tasks_[task];
-    if (facts->executor.empty()) facts->executor = executor.empty() ? its.facts.executor : executor;
+    KnownContainer& known = tasks_[task];
+    if (facts->executor.empty())
+      facts->executor = executor.empty() ? known.facts.executor : executor;
     if (facts->ip.empty() && facts->networks.empty() && !ip6_.empty())
       facts->networks.push_back({.info = "{}", .addresses = {ip_, ip6_}});
     if (facts->ip.empty()) facts->ip = ip_;
-    its = {.facts = *std::move(facts)};
+    known = {.facts = *std::move(facts)};
   }
   const auto found = tasks_.find(task);
   if (found == tasks_.end()) return details;

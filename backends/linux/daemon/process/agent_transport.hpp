@@ -61,16 +61,16 @@ class AgentTransport final : public Transport {
 
  private:
   using Key = std::pair<NodeId, TaskId>;
-  struct Known {
+  struct KnownContainer {
     api::ContainerFacts facts;
     bool ended = false;
   };
 
   // Returns `details` with the task's container added, if the container is known. `executor` is the
   // id of the task's executor, or empty.
-  [[nodiscard]] Ref<StatusDetails> completed(const Key& task, TaskState state,
-                                             const Ref<StatusDetails>& details,
-                                             const std::string& executor);
+  [[nodiscard]] Ref<StatusDetails> with_container(const Key& task, TaskState state,
+                                                  const Ref<StatusDetails>& details,
+                                                  const std::string& executor);
   void add_warning(NodeId agent, StatusUpdate& status) const;
   void add_health_failure(NodeId agent, StatusUpdate& status) const;
   void add_hint(NodeId agent, StatusUpdate& status) const;
@@ -86,7 +86,7 @@ class AgentTransport final : public Transport {
   std::string ip_;
   std::string ip6_;  // The IPv6 address of the agent. Empty if the agent has no --ip6.
   std::string registration_hint_;
-  std::map<Key, Known> tasks_;
+  std::map<Key, KnownContainer> tasks_;
   // The ended tasks in `tasks_`, in the order in which they will be removed.
   std::deque<Key> ended_;
   TaskChanges changes_;

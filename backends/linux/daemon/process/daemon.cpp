@@ -148,7 +148,7 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
             if (const auto message = MessageHead::of(request)) {
               return messenger_->handle(*message, request, exchange);
             }
-            serve(request, watched(request, logged(log_, request, exchange)));
+            serve(request, track_streams(request, logged(log_, request, exchange)));
           },
           {.connections = connections_max(options_)},
           [this](HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided) {
@@ -176,7 +176,7 @@ Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   TRY(containerizers);
   TRY(Containerizers::check_programs(options.containerizers, options.init));
   std::unique_ptr<Daemon> daemon(new Daemon(std::move(options), *containerizers));
-  TRY(daemon->begin());
+  TRY(daemon->initialize());
   return daemon;
 }
 
@@ -184,7 +184,7 @@ DaemonServices Daemon::services() {
   return {reactor_, router_, store_, log_, options_.v0.enabled ? messenger_.get() : nullptr, side_};
 }
 
-Result<void> Daemon::begin() {
+Result<void> Daemon::initialize() {
   TRY(lock_folder());
   TRY(listen());
   TRY(add_master());
@@ -193,7 +193,7 @@ Result<void> Daemon::begin() {
   warn_of_task_acls(options_, log_);
   warn_of_teams(options_, log_);
   if (options_.security.teams && options_.security.credentials_file)
-    end_removed_principals(options_.security.credentials_file->get());
+    disconnect_removed_principals(options_.security.credentials_file->get());
   TRY(add_frameworks());
   if (local_master_) return local_master_->run([this](Epoch epoch) { announce_leader(epoch); });
   announce_leader(RemoteMaster::kEpoch);
@@ -251,7 +251,7 @@ Result<void> Daemon::listen() {
        .task_changes = [this](
                            NodeId agent,
                            const TaskId& task) { return agents_.task_changes().of(agent, task); },
-       .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); },
+       .degraded_reason = [this](NodeId agent) { return router_.problem(agent); },
        .volumes = agents_.volumes(),
        .security_metrics =
            [this](MetricWriter& out) {
@@ -259,7 +259,7 @@ Result<void> Daemon::listen() {
              limit_watch_.write(out);
              write_daemon_conditions(out);
              messenger_->write_metrics(out);
-             if (local_master_) local_master_->write_upkeep(out);
+             if (local_master_) local_master_->write_upkeep_metrics(out);
              if (network_link_) network_link_->write(out);
            },
        .subscribers_max = options_.subscribers_max,
@@ -287,14 +287,15 @@ Result<void> Daemon::add_master() {
       std::make_unique<RemoteMaster>(reactor_, router_, log_, *std::move(addresses),
                                      options_.security.caller, options_.master_silence_timeout);
   master_node_ = remote_master_->node();
-  remote_master_->carry(side_);
+  remote_master_->carry_side_messages(side_);
   if (!by_store) return {};
-  return remote_master_->follow(options_.store, [this](const std::vector<std::string>& masters) {
-    DaemonInfo info = pages_.info();
-    info.master = boost::join(masters, ",");
-    sites_ = sites_of(options_, port(), info.master);
-    pages_.set_info(std::move(info));
-  });
+  return remote_master_->watch_store(options_.store,
+                                     [this](const std::vector<std::string>& masters) {
+                                       DaemonInfo info = pages_.info();
+                                       info.master = boost::join(masters, ",");
+                                       sites_ = sites_of(options_, port(), info.master);
+                                       pages_.set_info(std::move(info));
+                                     });
 }
 
 Result<void> Daemon::add_gate() {
@@ -382,8 +383,8 @@ void Daemon::announce_leader(Epoch epoch) {
   reactor_.turn();
 }
 
-std::shared_ptr<HttpExchange> Daemon::watched(const HttpRequest& request,
-                                              std::shared_ptr<HttpExchange> exchange) {
+std::shared_ptr<HttpExchange> Daemon::track_streams(const HttpRequest& request,
+                                                    std::shared_ptr<HttpExchange> exchange) {
   if (gate_ != nullptr) return gate_->streams().watched(request.login, std::move(exchange));
   if (!options_.security.teams) return exchange;
   return streams_.watched(request.principal.value_or(""), std::move(exchange));
@@ -392,16 +393,16 @@ std::shared_ptr<HttpExchange> Daemon::watched(const HttpRequest& request,
 // Closes the streams and agent sessions of principals that were removed from the credentials file,
 // and repeats each second. A principal whose secret has only changed keeps its streams, because
 // otherwise each change of secrets would disconnect frameworks.
-void Daemon::end_removed_principals(const std::shared_ptr<const Credentials>& before) {
+void Daemon::disconnect_removed_principals(const std::shared_ptr<const Credentials>& before) {
   const auto now = options_.security.credentials_file->get();
   if (now != before) {
     for (const std::string& principal : before->principals()) {
       if (now->stored_secret(principal)) continue;
-      streams_.cut([&](const std::string& login) { return login == principal; });
+      streams_.close_revoked([&](const std::string& login) { return login == principal; });
       if (local_master_) local_master_->disconnect_agents(principal);
     }
   }
-  reactor_.after(seconds(1), [this, now] { end_removed_principals(now); });
+  reactor_.after(seconds(1), [this, now] { disconnect_removed_principals(now); });
 }
 
 void Daemon::authenticate(HttpRequest& head,
@@ -428,7 +429,8 @@ void Daemon::authenticate(HttpRequest& head,
     const bool unknown = identity && !identity->has_value() && options_.security.authenticator;
     // Skip the authenticator module for routes that need no credential, so that a health probe does
     // not depend on the external server that the module calls.
-    if (!unknown || route->get == accounts::Need::Nothing || agents_.executors().knows(head))
+    if (!unknown || route->get == accounts::Need::Nothing ||
+        agents_.executors().has_valid_token(head))
       return admit(*route, head, identity, decided);
     module_authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& found) {
       admit(*route, head, found, decided);
@@ -467,7 +469,8 @@ std::optional<HttpResponse> Daemon::refusal_for_team(const accounts::Route& rout
 
 HttpServer::Admission Daemon::admission(const accounts::Route& route, const HttpRequest& head) {
   using accounts::Handler;
-  if (route.handler == Handler::Executors && !head.local && !agents_.executors().knows(head))
+  if (route.handler == Handler::Executors && !head.local &&
+      !agents_.executors().has_valid_token(head))
     return {.refusal = {}, .body = accounts::kShortBodyMax};
   if (route.handler == Handler::Calls) {
     if (auto of_agent = agent_api_.admission(head)) return *std::move(of_agent);

@@ -74,7 +74,7 @@ class Daemon {
   Daemon(Options options, const Containerizers::Factory& containerizers);
 
   [[nodiscard]] DaemonServices services();
-  [[nodiscard]] Result<void> begin();
+  [[nodiscard]] Result<void> initialize();
   [[nodiscard]] Result<void> lock_folder();
   [[nodiscard]] Result<void> listen();
   [[nodiscard]] Result<void> add_master();
@@ -82,9 +82,9 @@ class Daemon {
   [[nodiscard]] Result<void> add_agents();
   [[nodiscard]] Result<void> add_frameworks();
   void announce_leader(Epoch epoch);
-  [[nodiscard]] std::shared_ptr<HttpExchange> watched(const HttpRequest& request,
-                                                      std::shared_ptr<HttpExchange> exchange);
-  void end_removed_principals(const std::shared_ptr<const Credentials>& before);
+  [[nodiscard]] std::shared_ptr<HttpExchange> track_streams(const HttpRequest& request,
+                                                            std::shared_ptr<HttpExchange> exchange);
+  void disconnect_removed_principals(const std::shared_ptr<const Credentials>& before);
   void authenticate(HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided);
   void admit(const accounts::Route& route, HttpRequest& head,
              const Authenticator::Identity& identity,

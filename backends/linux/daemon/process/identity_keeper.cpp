@@ -23,10 +23,10 @@ IdentityKeeper::IdentityKeeper(const DaemonServices& services, const DaemonOptio
     accounts::mark_as_removed(*folder_, false);
     is_copy_ = accounts::is_marked_as_copy(*folder_);
   }
-  master.claim_by({.query = std::bind_front(&IdentityKeeper::query, this),
-                   .admitted = [this] { note_admission(); },
-                   .refused_as_copy = [this](NodeId node) { yield(node); },
-                   .removed = [this] { leave(); }});
+  master.set_claimant({.query = std::bind_front(&IdentityKeeper::query, this),
+                       .admitted = [this] { note_admission(); },
+                       .refused_as_copy = [this](NodeId node) { yield_identity(node); },
+                       .removed = [this] { leave_cluster(); }});
 }
 
 std::string IdentityKeeper::query(NodeId node) const {
@@ -39,7 +39,7 @@ std::string IdentityKeeper::query(NodeId node) const {
   if (id.valid() && id.cluster.valid()) text += "&agent=" + to_string(id);
   Doubt doubt = folder_ ? accounts::doubt_of(*folder_) : Doubt::None;
   if (is_copy_) doubt = Doubt::RefusedBefore;
-  return doubt == Doubt::None ? text : text + "&doubt=" + std::string(word_of(doubt));
+  return doubt == Doubt::None ? text : text + "&doubt=" + std::string(doubt_name(doubt));
 }
 
 void IdentityKeeper::note_admission() {
@@ -47,7 +47,7 @@ void IdentityKeeper::note_admission() {
   if (std::exchange(is_copy_, false) && folder_) accounts::mark_as_copy(*folder_, false);
 }
 
-void IdentityKeeper::yield(NodeId node) {
+void IdentityKeeper::yield_identity(NodeId node) {
   Reactor& reactor = services_.reactor;
   reactor.loop().post(node, AgentRefused{Text("Another machine runs as this agent")},
                       reactor.clock().now());
@@ -63,7 +63,7 @@ void IdentityKeeper::yield(NodeId node) {
 
 // Handles the leader's report that this machine was removed. Without accounts the master has not
 // been authenticated, so this function does nothing, and only the engine reacts.
-void IdentityKeeper::leave() {
+void IdentityKeeper::leave_cluster() {
   if (!folder_ || std::exchange(has_left_, true)) return;
   accounts::mark_as_removed(*folder_, true);
   services_.log.write(LogLevel::Error, "machine_removed",

@@ -28,8 +28,8 @@ class IdentityKeeper {
  private:
   [[nodiscard]] std::string query(NodeId node) const;
   void note_admission();
-  void yield(NodeId node);
-  void leave();
+  void yield_identity(NodeId node);
+  void leave_cluster();
 
   DaemonServices services_;
   const DaemonOptions& options_;

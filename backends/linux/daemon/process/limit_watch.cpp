@@ -9,13 +9,13 @@ namespace meseta {
 
 namespace {
 
-struct LimitWords {
+struct LimitText {
   const char* name;
   const char* effect;
 };
 
 // The name and the effect of each limit, in the order of the enum ServerLimit.
-constexpr std::array<LimitWords, kServerLimits> kLimitWords{{
+constexpr std::array<LimitText, kServerLimits> kLimitTexts{{
     {"connections",
      "an idle connection was closed; raise --max-connections or the open file limit"},
     {"sessions",
@@ -30,17 +30,17 @@ constexpr std::array<LimitWords, kServerLimits> kLimitWords{{
 
 LimitWatch::LimitWatch(const Clock& clock, EventLog& log, HttpServer& server)
     : clock_(clock), log_(log), server_(server) {
-  server_.on_limit([this](ServerLimit limit) { note(limit); });
+  server_.on_limit([this](ServerLimit limit) { record(limit); });
 }
 
-void LimitWatch::note(ServerLimit limit) {
+void LimitWatch::record(ServerLimit limit) {
   const auto index = static_cast<std::size_t>(limit);
   Count& count = counts_.at(index);
   ++count.times;
   if (!count.lines.allows(clock_.now())) return;
   log_.write(LogLevel::Warning, "limit_reached",
-             {{"limit", kLimitWords.at(index).name},
-              {"why", kLimitWords.at(index).effect},
+             {{"limit", kLimitTexts.at(index).name},
+              {"why", kLimitTexts.at(index).effect},
               {"connections_max", std::to_string(server_.connections_max())},
               {"files_max", std::to_string(file_limit())},
               {"skipped", count.lines.take_skipped()}});
@@ -55,7 +55,7 @@ void LimitWatch::write(MetricWriter& out) const {
   for (std::size_t i = 0; i < kServerLimits; ++i) {
     out.add({"http/limits_reached/{limit}", "http_limits_reached_total",
              "Number of times that a server limit was reached."},
-            {kLimitWords.at(i).name}, counts_.at(i).times);
+            {kLimitTexts.at(i).name}, counts_.at(i).times);
   }
 }
 

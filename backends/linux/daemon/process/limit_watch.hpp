@@ -27,7 +27,7 @@ class LimitWatch {
     LineLimit lines{1, seconds(10)};
   };
 
-  void note(ServerLimit limit);
+  void record(ServerLimit limit);
 
   const Clock& clock_;
   EventLog& log_;

@@ -78,9 +78,9 @@ Resources own_share(const Resources& all, std::size_t index, std::uint32_t agent
 
 // Warns if systemd is configured to kill all tasks, including checkpointed ones, whenever it stops
 // or restarts this process.
-void check_service(const DaemonServices& services) {
+void check_systemd_unit(const DaemonServices& services) {
   const auto service = ServiceUnit::find(read_file("/proc/self/cgroup").value_or(""));
-  if (!service || !services.log.writes(LogLevel::Warning)) return;
+  if (!service || !services.log.is_enabled(LogLevel::Warning)) return;
   const auto mode = std::make_shared<std::string>();
   services.reactor.run_in_background(
       Reactor::BackgroundQueue::General, [service, mode] { *mode = service->kill_mode(); },
@@ -147,8 +147,8 @@ LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& op
                     ? options.launcher(services.reactor)
                     : std::make_unique<ContainerLauncher>(
                           services.reactor, options.init, options.recovery_timeout, containerizers,
-                          sandboxes_of(options), counting(std::move(observe)), options.hook,
-                          driver_variables(options))),
+                          sandboxes_of(options), counting_observer(std::move(observe)),
+                          options.hook, driver_variables(options))),
       transport_(services.router, services.reactor.loop().dispatcher().bodies(), *launcher_),
       sandbox_gc_(services.reactor, options.sandbox_gc,
                   [this](const SandboxGc::Run& run) {
@@ -209,9 +209,9 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   chosen.executor_grace = api::grace_of;
   chosen.keeps_volumes = true;
   Loop& loop = services_.reactor.loop();
-  auto made = std::make_unique<RefillingAgent>(std::move(chosen), services_, *launcher_);
-  const NodeId node = nodes_.emplace_back(made->node());
-  Agent& agent = *agents_.emplace_back(std::move(made));
+  auto new_agent = std::make_unique<RefillingAgent>(std::move(chosen), services_, *launcher_);
+  const NodeId node = nodes_.emplace_back(new_agent->node());
+  Agent& agent = *agents_.emplace_back(std::move(new_agent));
   const std::uint32_t openings = (*log)->openings();
   services_.store.join(node, *std::move(log));
   services_.store.insist(node);
@@ -226,7 +226,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
       .tasks_of = std::bind_front(tasks_of_executor, std::cref(agent))};
   TRY(launcher_->add_agent(node, folder, access));
   volumes_->add_agent(node, agent, folder, *records);
-  if (index == 0 && !options_.launcher) check_service(services_);
+  if (index == 0 && !options_.launcher) check_systemd_unit(services_);
   transport_.set_ip(info.ip);
   transport_.set_ip6(options_.ip6);
   executors_.add(node, *tokens);
@@ -268,7 +268,7 @@ Result<void> LocalAgents::receive_v0(const std::string& pid, const std::string& 
 
 AgentStatus LocalAgents::status() const {
   AgentStatus status = status_;
-  status.degraded = health_.trouble();
+  status.degraded = health_.problem();
   status.volumes_ready = volumes_->count(SurveyedVolume::State::Ready);
   status.volumes_missing = volumes_->count(SurveyedVolume::State::Missing);
   status.volumes_unknown = volumes_->count(SurveyedVolume::State::Unknown);
@@ -280,7 +280,7 @@ AgentStatus LocalAgents::status() const {
   return status;
 }
 
-ContainerObserver LocalAgents::counting(ContainerObserver next) {
+ContainerObserver LocalAgents::counting_observer(ContainerObserver next) {
   return [this, next = std::move(next)](const ContainerEvent& event) {
     const std::string& step = event.step.name;
     const bool failed = !event.step.failure.empty();

@@ -63,7 +63,7 @@ class LocalAgents {
   [[nodiscard]] Result<void> start_measuring(Agent& agent, NodeId node, const std::string& folder);
   // Returns an observer that counts container steps in `status_`, and passes each step on to
   // `next`.
-  [[nodiscard]] ContainerObserver counting(ContainerObserver next);
+  [[nodiscard]] ContainerObserver counting_observer(ContainerObserver next);
   void count(const SandboxGc::Run& run);
   void measure_caches();
 

@@ -54,10 +54,10 @@ SecretsKey secrets_key_of(const DaemonOptions& options) {
                      .creates = !remote && !options.standby});
 }
 
-// Returns a function that writes entries to the registry under the WriteWatch. It holds only a weak
-// pointer, because a master that has become a standby must not keep the registry open.
+// Returns a function that writes entries to the registry under the RegistryWriteMonitor. It holds
+// only a weak pointer, because a master that has become a standby must not keep the registry open.
 MasterNamespaces::Put watched_put(std::weak_ptr<RegistryStore> claimed,
-                                  std::shared_ptr<WriteWatch> writes) {
+                                  std::shared_ptr<RegistryWriteMonitor> writes) {
   return [claimed = std::move(claimed),
           writes = std::move(writes)](std::span<const EntryChange> changes) -> Result<void> {
     const auto registry = claimed.lock();
@@ -101,14 +101,14 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
                                options.usage_queue_max});
     pages.master_history().share_news(std::bind_front(&UsageRecorder::handled, usage_.get()));
   }
-  endpoints_.agents().carry(services.side);
+  endpoints_.agents().carry_side_messages(services.side);
   add_network();
   add_namespaces();
   if (services.messenger != nullptr) add_v0_schedulers();
-  pages.follow_services(service_source_of(*namespaces_, *use_, master));
+  pages.set_service_source(service_source_of(*namespaces_, *use_, master));
   services_.store.on_step_down([this](NodeId) { election_.resign(); });
   services_.reactor.before_turns([this] {
-    if (!election_.holds()) election_.resign();
+    if (!election_.has_valid_lease()) election_.resign();
   });
   services_.reactor.loop().post(node_, Boot{.role = Boot::Role::Master},
                                 services_.reactor.clock().now());
@@ -128,8 +128,8 @@ LocalMaster::~LocalMaster() = default;
 // Called after a write to the registry. Returns true if this master may keep leading, and resigns
 // otherwise. After a failed write to ZooKeeper or etcd, the registry must be claimed again before
 // it accepts more writes.
-bool LocalMaster::goes_on(bool written) {
-  if (election_.holds() && (written || options_.store.url.servers.empty())) return true;
+bool LocalMaster::should_continue(bool written) {
+  if (election_.has_valid_lease() && (written || options_.store.url.servers.empty())) return true;
   election_.resign();
   return false;
 }
@@ -154,8 +154,8 @@ Result<void> LocalMaster::add_accounts() {
       .authority = *authority,
       .private_range = options_.private_network.range.text(),
       .tls = caller->tls,
-      .other_leader = [this] { return candidate_->other(); },
-      .wrote = [this](bool written) { static_cast<void>(goes_on(written)); }});
+      .other_leader = [this] { return candidate_->other_leader(); },
+      .wrote = [this](bool written) { static_cast<void>(should_continue(written)); }});
   endpoints_.web().agent_files().use_tickets(
       std::bind_front(&accounts::MasterGate::ticket, gate_.get()));
   return {};
@@ -164,7 +164,7 @@ Result<void> LocalMaster::add_accounts() {
 std::optional<HttpResponse> LocalMaster::admit(const accounts::Route& route, HttpRequest& head) {
   auto refusal = gate_->admit(route, head);
   if (!refusal || master_.leading() || !route.needs_leader) return refusal;
-  return redirect_to_leader(head, candidate_->other(), candidate_->why_no_leader());
+  return redirect_to_leader(head, candidate_->other_leader(), candidate_->why_no_leader());
 }
 
 std::vector<std::string> LocalMaster::masters_and_store() const {
@@ -208,7 +208,7 @@ void LocalMaster::add_namespaces() {
                                 .endpoint = endpoints_.schedulers(),
                                 .drain_timeout = options_.services_drain_timeout,
                                 .record_writes = [this] { return services_.store.writes(node_); },
-                                .goes_on = std::bind_front(&LocalMaster::goes_on, this),
+                                .goes_on = std::bind_front(&LocalMaster::should_continue, this),
                                 .network = *network_,
                                 .side = services_.side,
                                 .reports = *reports_,
@@ -216,7 +216,7 @@ void LocalMaster::add_namespaces() {
   use_ = std::make_unique<MasterUse>(services_.reactor, services_.side, master_);
   services_api_ = std::make_unique<ServicesEndpoint>(
       services_.reactor, *namespaces_, *use_, master_, options_.security, [this] {
-        return KeyAgreement{candidate_->key_obstacle(), secrets_key_of(options_)};
+        return KeyAgreement{candidate_->key_problem(), secrets_key_of(options_)};
       });
 }
 
@@ -226,7 +226,7 @@ void LocalMaster::add_v0_schedulers() {
       .messenger = *services_.messenger,
       .security = options_.security,
       .v0 = options_.v0,
-      .leads = [this] { return !deposed_ && master_.leading() && election_.holds(); },
+      .leads = [this] { return !deposed_ && master_.leading() && election_.has_valid_lease(); },
       .leader_moves = options_.standby || !options_.store.url.servers.empty(),
       .detection_time = candidate_options(options_, address_).timeout * 3});
 }
@@ -241,7 +241,7 @@ MasterStatus LocalMaster::status() const {
           .v0_authentications = v0_ ? v0_->authentications() : 0};
 }
 
-void LocalMaster::write_upkeep(MetricWriter& out) const {
+void LocalMaster::write_upkeep_metrics(MetricWriter& out) const {
   if (readiness_) readiness_->write(out);
   if (gate_) gate_->upkeep().write(out);
   if (!namespaces_) return;
@@ -277,13 +277,13 @@ Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
       {.elected =
            [this] {
              auto led = lead();
-             if (!led) candidate_->writes()->failed(led.error().message);
+             if (!led) candidate_->writes()->record_failure(led.error().message);
              return led;
            },
        .deposed = [this] { step_down(); },
-       .leader_is = [this](const std::string& address) { candidate_->set_leader(address); },
+       .leader_changed = [this](const std::string& address) { candidate_->set_leader(address); },
        .prepare = [this](const Election::Mandate& mandate) { return prepare(mandate); },
-       .defers = [this] { return candidate_->defers(); }});
+       .should_defer = [this] { return candidate_->should_defer(); }});
 }
 
 std::function<void()> LocalMaster::prepare(const Election::Mandate& mandate) {
@@ -297,10 +297,11 @@ std::function<void()> LocalMaster::prepare(const Election::Mandate& mandate) {
 Result<Election::Tenure> LocalMaster::lead() {
   auto [registry, lock, begun, content] = std::move(*std::exchange(claim_, nullptr));
   TRY(content);
-  const auto watched = candidate_->writes()->claimed(registry, lock);
+  const auto watched = candidate_->writes()->on_claimed(registry, lock);
   TRY(endpoints_.settings().recover(registry, content->entries));
   if (gate_)
-    TRY(gate_->keeper().lead(content->entries, watched_put(registry, candidate_->writes())));
+    TRY(gate_->keeper().become_leader(content->entries,
+                                      watched_put(registry, candidate_->writes())));
   const Time now = services_.reactor.clock().now();
   registry_read_ = now - begun;
   // With an old registry format, a master of an earlier release can still take over. It would not
@@ -321,18 +322,18 @@ Result<Election::Tenure> LocalMaster::lead() {
   store_.claimed(*content);
   const auto [cluster, epoch] = content->identity;
   services_.store.join(node_, candidate_->alone() ? registry : watched);
-  services_.store.elect(node_, epoch, [this] { return election_.holds(); });
+  services_.store.elect(node_, epoch, [this] { return election_.has_valid_lease(); });
   namespaces_->begin(*content, watched_put(registry, candidate_->writes()),
                      secrets_key_of(options_));
   services_.reactor.loop().post(
       node_, Elected{epoch, std::move(content->records), cluster, plain_ids}, now);
   deposed_ = false;
-  if (v0_) v0_->begin();
+  if (v0_) v0_->become_leader();
   endpoints_.settings().send_whitelist();
   elected_(epoch);
   // Use no lease while a master of an earlier release can take over. Such a master knows nothing of
   // leases, and only opens the original registry file.
-  return plain_ids ? Election::Tenure::UntilItEnds : Election::Tenure::Lease;
+  return plain_ids ? Election::Tenure::UntilExit : Election::Tenure::Lease;
 }
 
 // Ends this master's leadership. The Deposed event goes before all queued events, because another
@@ -343,7 +344,7 @@ void LocalMaster::step_down() {
   services_.reactor.turn();
   namespaces_->end();
   if (gate_) gate_->keeper().step_down();
-  if (v0_) v0_->end();
+  if (v0_) v0_->step_down();
   services_.store.leave(node_);
   claim_.reset();
   deposed_ = true;
@@ -351,7 +352,7 @@ void LocalMaster::step_down() {
 
 bool LocalMaster::redirect(const accounts::Route& route, const HttpRequest& request,
                            const std::shared_ptr<HttpExchange>& exchange) {
-  if (!election_.holds()) election_.resign();
+  if (!election_.has_valid_lease()) election_.resign();
   // Let the engine handle the Deposed event first. The request may have waited while this process
   // hung, and may be served before the next turn of the event loop.
   for (bool due = true; due && deposed_ && master_.leading();)
@@ -360,7 +361,8 @@ bool LocalMaster::redirect(const accounts::Route& route, const HttpRequest& requ
   if (route.handler == accounts::Handler::Peers && AgentEndpoint::is_from_agent(request) &&
       !access_.refusal(accounts::Need::Agent, request))
     candidate_->note_agent_probe(request.parameter("process"));
-  exchange->answer(redirect_to_leader(request, candidate_->other(), candidate_->why_no_leader()));
+  exchange->answer(
+      redirect_to_leader(request, candidate_->other_leader(), candidate_->why_no_leader()));
   return true;
 }
 

@@ -45,7 +45,7 @@ class LocalMaster {
 
   [[nodiscard]] NodeId node() const { return node_; }
   [[nodiscard]] MasterStatus status() const;
-  void write_upkeep(MetricWriter& out) const;
+  void write_upkeep_metrics(MetricWriter& out) const;
 
   // Enters the election. `elected` is called with the new epoch each time this master becomes the
   // leader.
@@ -84,7 +84,7 @@ class LocalMaster {
 
   [[nodiscard]] std::function<void()> prepare(const Election::Mandate& mandate);
   [[nodiscard]] Result<Election::Tenure> lead();
-  [[nodiscard]] bool goes_on(bool written);
+  [[nodiscard]] bool should_continue(bool written);
   [[nodiscard]] std::vector<std::string> masters_and_store() const;
   [[nodiscard]] HttpResponse report_page(const accounts::Route& route,
                                          const HttpRequest& request) const;

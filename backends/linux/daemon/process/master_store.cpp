@@ -79,7 +79,7 @@ class MasterInStore final : public MasterStore {
         StoreElection::Options{
             .place = place_,
             .info = api::master_info(master),
-            .objection = [this](const Coordinator::Head& head) { return guard_.admit(head); },
+            .head_check = [this](const Coordinator::Head& head) { return guard_.admit(head); },
             .tls = options_.security.caller.tls});
   }
 

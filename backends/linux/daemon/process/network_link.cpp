@@ -11,7 +11,7 @@ namespace meseta {
 
 namespace {
 
-std::string obstacle_of_flags(const DaemonOptions& options) {
+std::string problem_with_flags(const DaemonOptions& options) {
   const auto names = [](const std::string& list, const char* name) {
     return list.find(name) != std::string::npos;
   };
@@ -32,7 +32,7 @@ NetworkLink::NetworkLink(Parts parts)
       {.work = options.work,
        .port = options.port,
        .offered_ports = options.resources.ports().list(),
-       .problem = obstacle_of_flags(options),
+       .problem = problem_with_flags(options),
        .on_report_changed = [this] { parts_.reactor.post([this] { send_report(); }); }});
   if (parts_.remote_master != nullptr) {
     parts_.remote_master->on_network([this](std::string_view bytes) { receive(bytes); },

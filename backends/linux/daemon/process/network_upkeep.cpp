@@ -11,17 +11,17 @@
 namespace meseta {
 
 void NetworkUpkeep::start(std::vector<std::string> works, bool has_cni) {
-  works_ = std::move(works);
+  work_folders_ = std::move(works);
   has_cni_ = has_cni;
-  if (!works_.empty()) look();
+  if (!work_folders_.empty()) check();
 }
 
-void NetworkUpkeep::look() {
+void NetworkUpkeep::check() {
   const auto stuck = std::make_shared<std::map<std::string, Retry>>();
   const auto resolver = std::make_shared<HostResolver>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
-      [stuck, resolver, works = works_, has_cni = has_cni_] {
+      [stuck, resolver, works = work_folders_, has_cni = has_cni_] {
         if (has_cni) *resolver = HostResolver::read();
         for (const std::string& work : works) {
           for (const std::string& folder : stuck_networks(work)) stuck->try_emplace(folder);
@@ -34,18 +34,19 @@ void NetworkUpkeep::look() {
                      {{"removed", resolver->removed},
                       {"used", resolver->servers.empty() ? "none" : resolver->servers}});
         }
-        std::erase_if(stuck_, [&](const auto& one) { return !stuck->contains(one.first); });
-        stuck_.merge(*stuck);
+        std::erase_if(failed_removals_,
+                      [&](const auto& one) { return !stuck->contains(one.first); });
+        failed_removals_.merge(*stuck);
         remove_next();
       });
 }
 
 void NetworkUpkeep::remove_next() {
   const auto next =
-      std::min_element(stuck_.begin(), stuck_.end(),
+      std::min_element(failed_removals_.begin(), failed_removals_.end(),
                        [](const auto& a, const auto& b) { return a.second.due < b.second.due; });
-  if (next == stuck_.end() || next->second.due > reactor_.clock().now()) {
-    return reactor_.after(kInterval, [this] { look(); });
+  if (next == failed_removals_.end() || next->second.due > reactor_.clock().now()) {
+    return reactor_.after(kInterval, [this] { check(); });
   }
   const auto removed = std::make_shared<Result<void>>();
   reactor_.run_in_background(
@@ -64,7 +65,7 @@ void NetworkUpkeep::remove_next() {
         Retry& retry = next->second;
         retry.wait = std::min(retry.wait + retry.wait, kRetryMax);
         retry.due = reactor_.clock().now() + retry.wait;
-        look();
+        check();
       });
 }
 

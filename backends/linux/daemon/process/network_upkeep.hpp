@@ -30,20 +30,20 @@ class NetworkUpkeep {
     Duration wait = kInterval;
   };
 
-  void look();
+  void check();
   // Retries the removal of the network that is due next. Only one removal runs at a time, because a
   // CNI plugin can hang.
   void remove_next();
 
   Reactor& reactor_;
   EventLog& log_;
-  std::vector<std::string> works_;
+  std::vector<std::string> work_folders_;
   bool has_cni_ = false;
   // The host's name servers at the last check, kept so that the warning is logged only after a
   // change.
   std::string name_servers_;
   // The networks whose removal has failed, keyed by the network's folder.
-  std::map<std::string, Retry> stuck_;
+  std::map<std::string, Retry> failed_removals_;
 };
 
 }  // namespace meseta

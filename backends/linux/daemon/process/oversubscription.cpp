@@ -43,15 +43,15 @@ Resources as_revocable(const Quantities& amounts) {
 
 Result<void> Oversubscription::start() {
   if (options_.estimator) {
-    auto made = options_.estimator();
-    TRY(made);
-    estimator_ = *std::move(made);
+    auto estimator = options_.estimator();
+    TRY(estimator);
+    estimator_ = *std::move(estimator);
     services_.reactor.after({}, [this] { estimate(); });
   }
   if (options_.controller) {
-    auto made = options_.controller();
-    TRY(made);
-    controller_ = *std::move(made);
+    auto controller = options_.controller();
+    TRY(controller);
+    controller_ = *std::move(controller);
     services_.reactor.after({}, [this] { correct(); });
   }
   return {};

@@ -33,7 +33,7 @@ services::PathKind kind_at_path(const std::string& path) {
 // is still being answered.
 void answer_path_questions(Reactor& reactor, SideMessages& side) {
   const auto open = std::make_shared<std::set<std::pair<NodeId, std::string>>>();
-  side.on_agents(
+  side.set_agent_listener(
       SideMessages::Topic::Paths, [&reactor, &side, open](NodeId agent, std::string_view bytes) {
         auto question = services::from_data_bytes<services::PathQuestion>(bytes);
         const std::pair key(agent, std::string(bytes));

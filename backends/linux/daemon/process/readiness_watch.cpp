@@ -13,10 +13,10 @@ namespace meseta {
 namespace {
 
 // The delay before the first check, which keeps the check from running during the election.
-constexpr Duration kFirstReadinessLook = seconds(2);
-constexpr Duration kReadinessLookInterval = minutes(1);
+constexpr Duration kFirstReadinessCheckDelay = seconds(2);
+constexpr Duration kReadinessCheckInterval = minutes(1);
 
-std::uint32_t present_id(SecretsKey key) {
+std::uint32_t current_key_id(SecretsKey key) {
   std::ignore = key.read();
   return key.id();
 }
@@ -30,30 +30,30 @@ ReadinessWatch::ReadinessWatch(Reactor& reactor, EventLog& log, StoreAccess stor
       store_(std::move(store)),
       key_(std::move(key)),
       key_read_(std::move(key_read)) {
-  latest_.key = present_id(key_);
+  latest_.key = current_key_id(key_);
   key_read_(latest_.key);
-  reactor_.after(kFirstReadinessLook, [this] { look(); });
+  reactor_.after(kFirstReadinessCheckDelay, [this] { check(); });
 }
 
 bool ReadinessWatch::Reading::is_filling() const {
-  return room && room->share() > EtcdRoom::kShareMax;
+  return etcd_usage && etcd_usage->share() > EtcdRoom::kShareMax;
 }
 
-void ReadinessWatch::look() {
+void ReadinessWatch::check() {
   const auto reading = std::make_shared<Reading>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::DiskUsage,
       [reading, store = store_, key = key_] {
-        reading->key = present_id(key);
-        if (store.url.kind == StoreUrl::Kind::Etcd) reading->room = EtcdRoom::of(store);
+        reading->key = current_key_id(key);
+        if (store.url.kind == StoreUrl::Kind::Etcd) reading->etcd_usage = EtcdRoom::of(store);
         if (store.url.kind == StoreUrl::Kind::ZooKeeper)
           reading->log_bytes = zookeeper_log_bytes(store.url);
       },
       [this, reading] {
         if (reading->is_filling() && !latest_.is_filling()) {
           log_.write(LogLevel::Warning, "store_filling",
-                     {{"bytes", std::to_string(reading->room->bytes)},
-                      {"quota", std::to_string(reading->room->quota_bytes)}});
+                     {{"bytes", std::to_string(reading->etcd_usage->bytes)},
+                      {"quota", std::to_string(reading->etcd_usage->quota_bytes)}});
         }
         if (reading->log_bytes > kZooKeeperLogBytesMax &&
             latest_.log_bytes <= kZooKeeperLogBytesMax) {
@@ -62,7 +62,7 @@ void ReadinessWatch::look() {
         }
         latest_ = *reading;
         key_read_(latest_.key);
-        reactor_.after(kReadinessLookInterval, [this] { look(); });
+        reactor_.after(kReadinessCheckInterval, [this] { check(); });
       });
 }
 
@@ -75,15 +75,15 @@ void ReadinessWatch::write(MetricWriter& out) const {
              "Size of the logs and snapshots on the ZooKeeper server where they are largest."},
             {}, *latest_.log_bytes);
   }
-  if (!latest_.room) return;
+  if (!latest_.etcd_usage) return;
   out.add({"master/store_bytes", "master_store_bytes", "Size of the fullest etcd database."}, {},
-          latest_.room->bytes);
+          latest_.etcd_usage->bytes);
   out.add({"master/store_quota_bytes", "master_store_quota_bytes",
            "Size at which the fullest etcd database stops accepting writes."},
-          {}, latest_.room->quota_bytes);
+          {}, latest_.etcd_usage->quota_bytes);
   out.add({"master/store_uncompacted_revisions", "master_store_uncompacted_revisions",
            "Number of etcd revisions if etcd has never been compacted, otherwise 0."},
-          {}, latest_.room->uncompacted_revisions);
+          {}, latest_.etcd_usage->uncompacted_revisions);
 }
 
 }  // namespace meseta

@@ -19,7 +19,7 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kEarlyCheckPatience = seconds(2);
+constexpr Duration kEarlyCheckDelay = seconds(2);
 constexpr Duration kEarlyCheckRepeat = seconds(15);
 constexpr Duration kSignalPause = seconds(1);
 constexpr Duration kSignalPauseMax = seconds(5);
@@ -61,7 +61,7 @@ Result<std::vector<int>> refill_container(const HostLauncher::StartedContainer& 
 void RefillingAgent::handle(const Event& event, Time now, Outbox& out) {
   Agent::handle(event, now, out);
   if (event.body.is<AgentRegistered>()) master_session_ = event.session;
-  if (event.body.is<TaskChecked>()) tell_early_check(event.as<TaskChecked>(), now, out);
+  if (event.body.is<TaskChecked>()) report_early_check(event.as<TaskChecked>(), now, out);
   if (event.body.is<TaskEnded>())
     early_checks_.erase({event.as<TaskEnded>().framework, event.as<TaskEnded>().task});
   if (!event.body.is<MessageToExecutor>() || !registered()) return;
@@ -74,7 +74,7 @@ void RefillingAgent::handle(const Event& event, Time now, Outbox& out) {
 // Reports to the scheduler why a new instance fails its health checks. Failures in the first
 // moments are not reported, because most programs need time to start. The report is repeated,
 // because a message can be lost.
-void RefillingAgent::tell_early_check(const TaskChecked& check, Time now, Outbox& out) {
+void RefillingAgent::report_early_check(const TaskChecked& check, Time now, Outbox& out) {
   const TaskId task{check.framework, check.task};
   if (check.purpose != CheckPurpose::Health) return;
   auto known = early_checks_.find(task);
@@ -88,14 +88,14 @@ void RefillingAgent::tell_early_check(const TaskChecked& check, Time now, Outbox
     return known->second.reset();
   EarlyChecks& checks = *known->second;
   const auto facts = launcher_.find_container(node_, task, "");
-  const bool is_slow = info->supervision->health.interval >= kEarlyCheckPatience;
+  const bool is_slow = info->supervision->health.interval >= kEarlyCheckDelay;
   if (!facts || facts->health_failure.empty() || !registered() ||
-      (!is_slow && now < checks.first + kEarlyCheckPatience))
+      (!is_slow && now < checks.first + kEarlyCheckDelay))
     return;
   const Duration pause =
-      facts->health_failure == checks.failure ? kEarlyCheckRepeat : kEarlyCheckPatience;
-  if (!checks.failure.empty() && now < checks.told + pause) return;
-  checks.told = now;
+      facts->health_failure == checks.failure ? kEarlyCheckRepeat : kEarlyCheckDelay;
+  if (!checks.failure.empty() && now < checks.reported_at + pause) return;
+  checks.reported_at = now;
   checks.failure = facts->health_failure;
   out.send(master_session_, MessageToFramework{task.framework, id(), task.name,
                                                Text(api::write_early_check(checks.failure))});
@@ -115,7 +115,7 @@ void RefillingAgent::serve(const TaskId& task, Request request) {
   const auto result = std::make_shared<Result<std::vector<int>>>(std::vector<int>());
   services_.reactor.run_in_background(
       Reactor::BackgroundQueue::General,
-      [its = *container, asked, result] { *result = refill_container(its, asked->refill); },
+      [started = *container, asked, result] { *result = refill_container(started, asked->refill); },
       [this, task, asked, result] { finish(task, *asked, *result); });
 }
 
@@ -132,14 +132,15 @@ void RefillingAgent::finish(const TaskId& task, const Request& request,
     services_.log.write(LogLevel::Warning, "refill_failed",
                         {{"task", task.name.str()}, {"why", result.error().message}});
   }
-  result && !result->empty() ? pause(task, *result, kSignalPauseMax) : serve_next(task);
+  result && !result->empty() ? await_receivers(task, *result, kSignalPauseMax) : serve_next(task);
 }
 
-void RefillingAgent::pause(const TaskId& task, const std::vector<int>& receivers, Duration left) {
+void RefillingAgent::await_receivers(const TaskId& task, const std::vector<int>& receivers,
+                                     Duration left) {
   services_.reactor.after(kSignalPause, [this, task, receivers, left] {
     const bool waits =
         left > kSignalPause && std::any_of(receivers.begin(), receivers.end(), is_busy);
-    waits ? pause(task, receivers, left - kSignalPause) : serve_next(task);
+    waits ? await_receivers(task, receivers, left - kSignalPause) : serve_next(task);
   });
 }
 

@@ -47,15 +47,15 @@ class RefillingAgent final : public Agent {
   // The state of a task whose health checks have all failed since it started.
   struct EarlyChecks {
     Time first;
-    Time told;
+    Time reported_at;
     // The failure that was last reported to the scheduler. Empty if none has been reported yet.
     std::string failure;
   };
 
-  void tell_early_check(const TaskChecked& check, Time now, Outbox& out);
+  void report_early_check(const TaskChecked& check, Time now, Outbox& out);
   void serve(const TaskId& task, Request request);
   void finish(const TaskId& task, const Request& request, const Result<std::vector<int>>& result);
-  void pause(const TaskId& task, const std::vector<int>& receivers, Duration left);
+  void await_receivers(const TaskId& task, const std::vector<int>& receivers, Duration left);
   void serve_next(const TaskId& task);
 
   DaemonServices services_;

@@ -5,7 +5,7 @@
 
 namespace meseta {
 
-void TaskChanges::note(NodeId agent, const StatusUpdate& status) {
+void TaskChanges::record(NodeId agent, const StatusUpdate& status) {
   const Key key{agent, {status.framework, status.task}};
   if (!tasks_.contains(key)) {
     order_.push_back(key);

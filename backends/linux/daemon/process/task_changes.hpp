@@ -21,9 +21,9 @@ class TaskChanges {
   static constexpr std::size_t kTasksMax = 10'000;
 
   // Records a status update that `agent` sends.
-  void note(NodeId agent, const StatusUpdate& status);
+  void record(NodeId agent, const StatusUpdate& status);
   // Returns the state changes of the latest task with this id. The span is valid until the next
-  // call of note().
+  // call of record().
   [[nodiscard]] std::span<const api::StateChange> of(NodeId agent, const TaskId& task) const;
   // Adds the recorded state changes to the completed tasks in an agent's registration. `completed`
   // must be ordered from oldest to newest.

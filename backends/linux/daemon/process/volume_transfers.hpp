@@ -42,20 +42,20 @@ class VolumeTransfers {
  private:
   struct Member {
     const Agent* agent = nullptr;
-    std::string work;
+    std::string work_folder;
   };
   // An order from the leader, together with the agent and the volume that it concerns.
-  struct Asked {
+  struct VolumeOrder {
     NodeId node;
     services::DataOrder order;
     PersistentVolume volume;
-    std::string work;
+    std::string work_folder;
     std::optional<PersistentVolume> replaced;  // The volume that `order.replaced` names.
   };
   // A transfer that an order has started. For a Seal order, it stands for the volume waiting to be
   // read by another agent.
-  struct Work {
-    Asked asked;
+  struct Transfer {
+    VolumeOrder request;
     services::VolumeGuard guard;
     Time renewed;
     // For a Seal order: the secret with which another agent can read the volume.
@@ -69,28 +69,29 @@ class VolumeTransfers {
     std::unique_ptr<ArchiveCopy> copy;
   };
   // The key of a transfer: the DataVolume::mark of its volume, and the kind of its order.
-  using WorkName = std::pair<std::string, services::DataOrder::Kind>;
+  using TransferKey = std::pair<std::string, services::DataOrder::Kind>;
 
-  void hear(NodeId node, std::string_view bytes);
-  void go_on(const Asked& asked, services::DataAnswer answer);
-  [[nodiscard]] Work& work_for(const Asked& asked, const services::VolumeGuard& guard);
-  void fetch(Work& work);
-  [[nodiscard]] ArchiveOptions terms_of(const Work& work) const;
-  [[nodiscard]] ArchiveDone ending(const Work& work);
-  void empty_copy(const Asked& asked) const;
-  void note_filled(Work& work);
-  void tell(Work& work);
-  void answer(const Asked& asked, services::DataAnswer answer);
-  [[nodiscard]] Work* awaiting(const HttpRequest& request);
-  void drop_forsaken();
+  void receive_order(NodeId node, std::string_view bytes);
+  void run_order(const VolumeOrder& asked, services::DataAnswer answer);
+  [[nodiscard]] Transfer& transfer_for(const VolumeOrder& asked,
+                                       const services::VolumeGuard& guard);
+  void fetch(Transfer& work);
+  [[nodiscard]] ArchiveOptions archive_options(const Transfer& work) const;
+  [[nodiscard]] ArchiveDone done_callback(const Transfer& work);
+  void clear_failed_copy(const VolumeOrder& asked) const;
+  void mark_complete(Transfer& work);
+  void report_progress(Transfer& work);
+  void answer(const VolumeOrder& asked, services::DataAnswer answer);
+  [[nodiscard]] Transfer* find_transfer(const HttpRequest& request);
+  void drop_abandoned();
 
   DaemonServices services_;
   std::string program_;
   std::shared_ptr<const Tls> tls_;
   std::map<NodeId, Member> members_;
   // The number of orders that are waiting for disk access, for each volume mark.
-  std::map<std::string, std::uint32_t> at_disk_;
-  std::map<WorkName, Work> works_;
+  std::map<std::string, std::uint32_t> disk_orders_;
+  std::map<TransferKey, Transfer> transfers_;
 };
 
 }  // namespace meseta

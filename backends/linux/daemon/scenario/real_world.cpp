@@ -20,10 +20,10 @@ RealWorld::RealWorld(const Scenario& scenario, Census& census, Options options)
     : scenario_(scenario),
       census_(census),
       options_(std::move(options)),
-      cast_(scenario, scenario.seed, census),
-      usage_(Usage::amounts_of(cast_.total())) {
-  for (std::uint32_t i = 0; i < cast_.count(Boot::Role::Scheduler); ++i) {
-    frameworks_.push_back(cast_.create(Boot::Role::Scheduler, i));
+      components_(scenario, scenario.seed, census),
+      usage_(Usage::amounts_of(components_.total())) {
+  for (std::uint32_t i = 0; i < components_.count(Boot::Role::Scheduler); ++i) {
+    frameworks_.push_back(components_.create(Boot::Role::Scheduler, i));
   }
 }
 
@@ -33,13 +33,13 @@ Result<std::unique_ptr<RealWorld>> RealWorld::start(const Scenario& scenario, Ce
   Daemon::Options daemon_options{.work = world->options_.work,
                                  .init = world->options_.init,
                                  .port = 0,
-                                 .policy = world->cast_.master(),
+                                 .policy = world->components_.master(),
                                  .agents = 0};
   daemon_options.launcher = [init = daemon_options.init](Reactor& reactor) {
     return make_script_launcher(reactor, init);
   };
-  for (std::uint32_t i = 0; i < world->cast_.count(Boot::Role::Agent); ++i) {
-    daemon_options.infos.push_back(world->cast_.agent(i));
+  for (std::uint32_t i = 0; i < world->components_.count(Boot::Role::Agent); ++i) {
+    daemon_options.infos.push_back(world->components_.agent(i));
   }
   for (const ProcessComponent& framework : world->frameworks_) {
     daemon_options.frameworks.push_back(framework.component.get());
@@ -95,14 +95,14 @@ Point RealWorld::point() const {
           .pending = counts.pending,
           .finished = counts.finished,
           .lost = counts.lost,
-          .agents_up = cast_.count(Boot::Role::Agent)};
+          .agents_up = components_.count(Boot::Role::Agent)};
 }
 
 void RealWorld::wake_frameworks(const Handled& what) {
   if (what.event.body.is<Boot>() && what.event.as<Boot>().role == Boot::Role::Scheduler) {
     nodes_[what.event.as<Boot>().index] = what.target;
   }
-  for (const std::uint32_t framework : cast_.take_frameworks_to_wake()) {
+  for (const std::uint32_t framework : components_.take_frameworks_to_wake()) {
     const auto node = nodes_.find(framework);
     if (node == nodes_.end()) continue;
     daemon_->reactor().loop().post(node->second, ScenarioComponents::wake_alarm(), what.now);
@@ -111,7 +111,7 @@ void RealWorld::wake_frameworks(const Handled& what) {
 
 void RealWorld::handled(const Handled& what, std::span<const Want> wants) {
   if (options_.observer != nullptr) options_.observer->handled(what, wants);
-  if (cast_.has_job_chains()) wake_frameworks(what);
+  if (components_.has_job_chains()) wake_frameworks(what);
   series_.see(usage_.running(), census_.total().pending);
   for (const Want& want : wants) {
     if (want.verb != Want::Verb::Launch) continue;

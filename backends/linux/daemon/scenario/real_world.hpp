@@ -46,7 +46,7 @@ class RealWorld final : private Observer {
   [[nodiscard]] Time begin() const { return begin_; }
   [[nodiscard]] Time end() const { return end_; }
 
-  [[nodiscard]] const ScenarioComponents& cast() const { return cast_; }
+  [[nodiscard]] const ScenarioComponents& components() const { return components_; }
   [[nodiscard]] const Loop& loop() const { return daemon_->reactor().loop(); }
   [[nodiscard]] const Master& master() const { return daemon_->master(); }
   [[nodiscard]] const Usage& usage() const { return usage_; }
@@ -75,7 +75,7 @@ class RealWorld final : private Observer {
   const Scenario& scenario_;
   Census& census_;
   Options options_;
-  ScenarioComponents cast_;
+  ScenarioComponents components_;
   std::unique_ptr<Daemon> daemon_;
   // The frameworks of the scenario. They own components that run in the daemon's event loop.
   std::vector<ProcessComponent> frameworks_;

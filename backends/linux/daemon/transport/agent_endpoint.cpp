@@ -24,12 +24,12 @@ struct AgentEndpoint::Applicant {
   IdentityGuard::Claim claim;
   std::string principal;
   std::uint32_t encoding = kEncoding;
-  bool is_older = false;
+  bool is_old_release = false;
 
   [[nodiscard]] IdentityGuard::Claim claim_to(AgentId id) const {
-    IdentityGuard::Claim made = claim;
-    made.identity = identity_of_agent(principal, to_string(id));
-    return made;
+    IdentityGuard::Claim id_claim = claim;
+    id_claim.identity = identity_of_agent(principal, to_string(id));
+    return id_claim;
   }
 };
 
@@ -43,7 +43,9 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
 
   [[nodiscard]] NodeId node() const { return node_; }
 
-  [[nodiscard]] std::shared_ptr<PeerSession> newest() const { return newest_.lock(); }
+  [[nodiscard]] std::shared_ptr<PeerSession> latest_session() const {
+    return latest_session_.lock();
+  }
 
   void connect(std::shared_ptr<FrameStream> stream, AgentEndpoint& endpoint,
                const Applicant& applicant) {
@@ -58,7 +60,7 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
                                  return endpoint.master_.leading();
                                }};
     if (endpoint.guard_.check) {
-      remote.registered = std::bind_front(endpoint.guard_.registered, principal);
+      remote.on_registered = std::bind_front(endpoint.guard_.registered, principal);
       remote.may_register = [&endpoint, principal](const RegisterAgent& greeting) {
         const Result<void> valid = endpoint.guard_.check(principal, greeting);
         if (valid) return true;
@@ -71,7 +73,7 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
         return !greeting.agent.cluster.valid() ||
                endpoint.identities_.admits_now(applicant.claim_to(greeting.agent));
       };
-      remote.registered = [&endpoint, own, applicant](AgentId id) {
+      remote.on_registered = [&endpoint, own, applicant](AgentId id) {
         const IdentityGuard::Claim claim = applicant.claim_to(id);
         // Defer this, because hold() may end an earlier session. That causes a new event, and the
         // master is still handling the current one.
@@ -81,21 +83,21 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
         });
       };
     }
-    remote.network = [&endpoint, own, node = node_](std::string_view message) {
+    remote.on_network = [&endpoint, own, node = node_](std::string_view message) {
       if (endpoint.network_) endpoint.network_(node, own->lock(), message);
     };
     if (endpoint.side_ != nullptr)
-      remote.side = std::bind_front(&SideMessages::deliver_to_master, endpoint.side_, node_);
+      remote.on_side = std::bind_front(&SideMessages::deliver_to_master, endpoint.side_, node_);
     const auto session = std::make_shared<PeerSession>(reactor_, router_, log_, std::move(stream),
                                                        std::move(remote));
     *own = session;
     if (!applicant.claim.identity.empty()) endpoint.identities_.hold(applicant.claim, session);
     // Clear the old reason for being degraded. If it still applies, the agent sends it again in the
     // new session.
-    router_.set_trouble(node_, {});
+    router_.set_problem(node_, {});
     session->begin(router_.accept(*session, node_, endpoint.node_));
-    if (!endpoint.notice_.empty()) session->notify(endpoint.notice_);
-    newest_ = session;
+    if (!endpoint.notice_.empty()) session->send_notice(endpoint.notice_);
+    latest_session_ = session;
   }
 
   // A master never dials an agent, because only agents open sessions.
@@ -121,7 +123,7 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
       reactor_.loop().post(watcher_, PeerSilent{node_, answered_at_}, reactor_.clock().now());
       reactor_.turn();
     }
-    if (const auto session = newest_.lock()) session->ping();
+    if (const auto session = latest_session_.lock()) session->ping();
     reactor_.after(next,
                    [self = shared_from_this(), watch] { self->ping(watch, self->interval_); });
   }
@@ -137,7 +139,7 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
   SessionRouter& router_;
   EventLog& log_;
   NodeId node_;
-  std::weak_ptr<PeerSession> newest_;
+  std::weak_ptr<PeerSession> latest_session_;
   NodeId watcher_;
   Duration interval_;
   std::uint32_t misses_max_ = UINT32_MAX;
@@ -179,7 +181,7 @@ void AgentEndpoint::handle(const HttpRequest& request,
                                 .doubt = doubt_named(request.parameter("doubt"))},
                       .principal = request.principal.value_or(""),
                       .encoding = *encoding,
-                      .is_older = request.parameter("fields").empty()};
+                      .is_old_release = request.parameter("fields").empty()};
   constexpr std::size_t kIdBytesMax = 64;
   const std::string id = request.parameter("agent").substr(0, kIdBytesMax);
   if (!guard_.check && id.empty()) return accept(applicant, exchange);
@@ -190,16 +192,16 @@ void AgentEndpoint::handle(const HttpRequest& request,
 
 void AgentEndpoint::accept(const Applicant& applicant,
                            const std::shared_ptr<HttpExchange>& exchange) {
-  if (agents_.size() >= agents_max_) forget_others();
+  if (agents_.size() >= agents_max_) forget_unused();
   std::shared_ptr<RemoteAgent>& agent = agents_[applicant.claim.process];
   // The master ignores a node that is older than its agent's current node. So a process that takes
   // its identity back from a clone needs a new node. The router still refers to the old
-  // RemoteAgent, which is therefore kept under a random name until forget_others() removes it.
+  // RemoteAgent, which is therefore kept under a random name until forget_unused() removes it.
   if (agent && identities_.is_held_by_other(applicant.claim))
     agents_[new_secret()] = std::exchange(agent, nullptr);
   if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_, log_);
   by_node_[agent->node()] = agent.get();
-  if (applicant.is_older) older_.insert(agent->node());
+  if (applicant.is_old_release) old_release_.insert(agent->node());
   exchange->upgrade([this, agent, applicant](std::shared_ptr<FrameStream> stream) {
     agent->connect(std::move(stream), *this, applicant);
   });
@@ -208,23 +210,23 @@ void AgentEndpoint::accept(const Applicant& applicant,
 void AgentEndpoint::announce(const std::string& notice) {
   if (std::exchange(notice_, notice) == notice) return;
   for (const auto& [process, agent] : agents_) {
-    if (const auto session = agent->newest()) session->notify(notice);
+    if (const auto session = agent->latest_session()) session->send_notice(notice);
   }
 }
 
-void AgentEndpoint::carry(SideMessages& side) {
+void AgentEndpoint::carry_side_messages(SideMessages& side) {
   side_ = &side;
-  side.reach_agents_by([this](NodeId node, std::string_view frame) {
+  side.set_agent_sender([this](NodeId node, std::string_view frame) {
     const auto agent = by_node_.find(node);
     if (agent == by_node_.end()) return;
-    if (const auto session = agent->second->newest()) session->send_side(frame);
+    if (const auto session = agent->second->latest_session()) session->send_side(frame);
   });
 }
 
 void AgentEndpoint::disconnect(const std::string& principal) {
   for (const auto& [process, agent] : agents_) {
-    const auto session = agent->newest();
-    if (session && session->principal().view() == principal) session->cut();
+    const auto session = agent->latest_session();
+    if (session && session->principal().view() == principal) session->abort();
   }
 }
 
@@ -234,26 +236,26 @@ bool AgentEndpoint::is_from_agent(const HttpRequest& request) {
 
 bool AgentEndpoint::has_session(const HttpRequest& request) const {
   const auto agent = agents_.find(request.parameter("process"));
-  return agent != agents_.end() && agent->second->newest() != nullptr;
+  return agent != agents_.end() && agent->second->latest_session() != nullptr;
 }
 
-bool AgentEndpoint::is_older(AgentId agent) const {
+bool AgentEndpoint::is_old_release(AgentId agent) const {
   const Slot slot = master_.agents().find(agent);
-  return slot != kNoSlot && older_.contains(master_.agents()[slot].node);
+  return slot != kNoSlot && old_release_.contains(master_.agents()[slot].node);
 }
 
-void AgentEndpoint::forget_others() {
+void AgentEndpoint::forget_unused() {
   std::erase_if(agents_, [this](const auto& known) {
     const auto& [process, agent] = known;
     // Look the agent up by its node, because an agent that has not received its id yet can be
     // recognized in no other way.
     if (agent.use_count() > 1 || master_.agents().by_node.contains(agent->node())) return false;
-    older_.erase(agent->node());
+    old_release_.erase(agent->node());
     by_node_.erase(agent->node());
     router_.remove_peer(agent->node());
     return true;
   });
-  agents_max_ = 2 * agents_.size() + kOthersMax;
+  agents_max_ = 2 * agents_.size() + kKnownProcessesMin;
 }
 
 }  // namespace meseta

@@ -30,7 +30,7 @@ class AgentEndpoint {
  public:
   // The minimum number of processes that are remembered before those without a session or an agent
   // are forgotten.
-  static constexpr std::size_t kOthersMax = 64;
+  static constexpr std::size_t kKnownProcessesMin = 64;
 
   // `node` is the master's node in the event loop. All reference arguments must outlive the
   // endpoint.
@@ -50,7 +50,7 @@ class AgentEndpoint {
     std::function<Result<void>(const std::string&, const RegisterAgent&)> check;
     std::function<void(const std::string&, AgentId)> registered;
   };
-  void guard(Guard guard) { guard_ = std::move(guard); }
+  void set_guard(Guard guard) { guard_ = std::move(guard); }
   [[nodiscard]] IdentityGuard& identities() { return identities_; }
   // Sends the notice to all connected agents, and to each agent that connects later.
   void announce(const std::string& notice);
@@ -60,14 +60,14 @@ class AgentEndpoint {
   // sender's node, the session on which the message arrived, and the message.
   using NetworkListener =
       std::function<void(NodeId, const std::shared_ptr<PeerSession>&, std::string_view)>;
-  void on_network(NetworkListener heard) { network_ = std::move(heard); }
-  void carry(SideMessages& side);
+  void on_network(NetworkListener listener) { network_ = std::move(listener); }
+  void carry_side_messages(SideMessages& side);
 
   // Returns true if the agent runs release 0.1.0, which silently ignores the fields that it cannot
   // apply. The encoding version does not reveal this. Instead, later agents add `fields=1` to their
   // request, a parameter that older masters ignore.
-  [[nodiscard]] bool is_older(AgentId agent) const;
-  [[nodiscard]] bool has_older() const { return !older_.empty(); }
+  [[nodiscard]] bool is_old_release(AgentId agent) const;
+  [[nodiscard]] bool has_old_release() const { return !old_release_.empty(); }
 
  private:
   class RemoteAgent;
@@ -75,7 +75,7 @@ class AgentEndpoint {
   struct Applicant;
 
   void accept(const Applicant& applicant, const std::shared_ptr<HttpExchange>& exchange);
-  void forget_others();
+  void forget_unused();
 
   Reactor& reactor_;
   SessionRouter& router_;
@@ -90,10 +90,10 @@ class AgentEndpoint {
   // The known remote processes, keyed by the name that each has chosen.
   std::map<std::string, std::shared_ptr<RemoteAgent>> agents_;
   std::map<NodeId, RemoteAgent*> by_node_;  // The entries of `agents_`, keyed by their node.
-  std::set<NodeId> older_;
+  std::set<NodeId> old_release_;
   // When `agents_` reaches this size, the processes that have no session and are not agents are
   // forgotten.
-  std::size_t agents_max_ = kOthersMax;
+  std::size_t agents_max_ = kKnownProcessesMin;
 };
 
 }  // namespace meseta

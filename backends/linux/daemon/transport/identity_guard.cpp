@@ -11,7 +11,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::array<std::string_view, 3> kDoubtWords{"", "lost_address", "refused_before"};
+constexpr std::array<std::string_view, 3> kDoubtNames{"", "lost_address", "refused_before"};
 constexpr Duration kClaimPoll = milliseconds(20);
 constexpr Duration kClaimWaitMax = IdentityClaims::kAnswerWait + seconds(2);
 // The guard remembers at least this many identities beyond the agents of the registry.
@@ -19,15 +19,15 @@ constexpr std::size_t kEndedIdentitiesMax = 1'000;
 
 }  // namespace
 
-std::string_view word_of(IdentityClaims::Doubt doubt) {
-  return kDoubtWords.at(static_cast<std::size_t>(doubt));
+std::string_view doubt_name(IdentityClaims::Doubt doubt) {
+  return kDoubtNames.at(static_cast<std::size_t>(doubt));
 }
 
 IdentityClaims::Doubt doubt_named(std::string_view word) {
-  const auto* const found = std::ranges::find(kDoubtWords, word);
-  return found == kDoubtWords.end()
+  const auto* const found = std::ranges::find(kDoubtNames, word);
+  return found == kDoubtNames.end()
              ? IdentityClaims::Doubt::None
-             : static_cast<IdentityClaims::Doubt>(found - kDoubtWords.begin());
+             : static_cast<IdentityClaims::Doubt>(found - kDoubtNames.begin());
 }
 
 IdentityGuard::IdentityGuard(Reactor& reactor, EventLog& log, const Master& master)
@@ -35,7 +35,7 @@ IdentityGuard::IdentityGuard(Reactor& reactor, EventLog& log, const Master& mast
 
 // Resets the claims if the master has a new epoch. A clone that was refused before must wait as
 // long as the master waits before it marks a silent agent unreachable.
-void IdentityGuard::follow_epoch() {
+void IdentityGuard::reset_if_new_epoch() {
   if (claims_ && epoch_ == master_.epoch()) return;
   epoch_ = master_.epoch();
   const MasterOptions& options = master_.options();
@@ -59,14 +59,14 @@ std::shared_ptr<PeerSession> IdentityGuard::session_of(const std::string& identi
 
 void IdentityGuard::check(Claim claim, std::shared_ptr<HttpExchange> exchange,
                           std::function<void()> admitted) {
-  follow_epoch();
+  reset_if_new_epoch();
   forget_ended();
   claim.since = reactor_.clock().now();
   decide(claim, exchange, admitted);
 }
 
 bool IdentityGuard::admits_now(Claim claim) {
-  follow_epoch();
+  reset_if_new_epoch();
   forget_ended();
   claim.since = reactor_.clock().now();
   return !session_of(claim.identity) || judge(claim) == IdentityClaims::Verdict::Admit;
@@ -104,7 +104,7 @@ void IdentityGuard::decide(const Claim& claim, const std::shared_ptr<HttpExchang
 }
 
 void IdentityGuard::hold(const Claim& claim, const std::shared_ptr<PeerSession>& session) {
-  follow_epoch();
+  reset_if_new_epoch();
   const auto earlier = session_of(claim.identity);
   if (earlier == session) return;
   sessions_[claim.identity] = session;
@@ -113,7 +113,7 @@ void IdentityGuard::hold(const Claim& claim, const std::shared_ptr<PeerSession>&
     log_.write(LogLevel::Warning, "copy_took_over",
                {{"identity", claim.identity}, {"address", services::ip_text(claim.address)}});
   }
-  if (earlier) earlier->cut();
+  if (earlier) earlier->abort();
 }
 
 }  // namespace meseta

@@ -29,7 +29,7 @@ inline constexpr unsigned kRemovedStatus = 410;
 
 // These convert an IdentityClaims::Doubt to and from the word that an agent sends in the parameter
 // `doubt`. An unknown word means Doubt::None.
-[[nodiscard]] std::string_view word_of(IdentityClaims::Doubt doubt);
+[[nodiscard]] std::string_view doubt_name(IdentityClaims::Doubt doubt);
 [[nodiscard]] IdentityClaims::Doubt doubt_named(std::string_view word);
 
 class IdentityGuard {
@@ -57,7 +57,7 @@ class IdentityGuard {
   void decide(const Claim& claim, const std::shared_ptr<HttpExchange>& exchange,
               const std::function<void()>& admitted);
   [[nodiscard]] IdentityClaims::Verdict judge(const Claim& claim);
-  void follow_epoch();
+  void reset_if_new_epoch();
   void forget_ended();
   [[nodiscard]] std::shared_ptr<PeerSession> session_of(const std::string& identity);
 

@@ -18,7 +18,7 @@ constexpr Duration kDeniedProbePause = seconds(30);
 constexpr Duration kProbeTimeout = seconds(10);
 // A connection is reused for this many times the duration of its first probe, up to
 // kProbeConnectionAgeMax.
-constexpr std::int64_t kKeptPerFirstProbe = 30;
+constexpr std::int64_t kConnectionAgeFactor = 30;
 constexpr Duration kProbeConnectionAgeMax = minutes(1);
 constexpr std::size_t kProbedMastersMax = 4 * kAddressesMax;
 
@@ -32,7 +32,7 @@ void LeaderSearch::add(const std::string& address) {
   if (masters_.insert(address).second) probe(address, kProbePauseMin, {});
 }
 
-void LeaderSearch::probe(const std::string& address, Duration pause, Kept kept) {
+void LeaderSearch::probe(const std::string& address, Duration pause, KeptConnection kept) {
   if (options_.is_awaited(address)) return probe_after(address, pause, {});
   const Time begun = reactor_.clock().now();
   if (begun >= kept.until) kept = {};
@@ -49,16 +49,16 @@ void LeaderSearch::probe(const std::string& address, Duration pause, Kept kept) 
         const bool denied = answer.status == 401 || answer.status == 403;
         const Time until =
             kept.connection ? kept.until
-                            : begun + std::min(took * kKeptPerFirstProbe, kProbeConnectionAgeMax);
+                            : begun + std::min(took * kConnectionAgeFactor, kProbeConnectionAgeMax);
         self->probe_after(address,
                           denied ? kDeniedProbePause : std::clamp(took, pause, kSlowProbePauseMax),
                           {denied || answer.leads() ? nullptr : answer.connection, until});
         self->add(answer.redirect);
-        self->options_.heard(address, answer);
+        self->options_.answered(address, answer);
       });
 }
 
-void LeaderSearch::probe_after(const std::string& address, Duration pause, Kept kept) {
+void LeaderSearch::probe_after(const std::string& address, Duration pause, KeptConnection kept) {
   if (reactor_.clock().now() + pause >= kept.until) kept = {};
   reactor_.after(pause, [weak = weak_from_this(), address, pause, kept] {
     if (const auto self = weak.lock())

@@ -31,7 +31,7 @@ class LeaderSearch : public std::enable_shared_from_this<LeaderSearch> {
     std::function<bool(const std::string& address)> is_awaited;
     // Called with the answer to each probe. If the answer is from the leader, the callback may take
     // over its connection.
-    std::function<void(const std::string& address, const ProbeAnswer&)> heard;
+    std::function<void(const std::string& address, const ProbeAnswer&)> answered;
   };
 
   LeaderSearch(Reactor& reactor, Options options);
@@ -39,13 +39,13 @@ class LeaderSearch : public std::enable_shared_from_this<LeaderSearch> {
   void add(const std::string& address);
 
  private:
-  struct Kept {
+  struct KeptConnection {
     std::shared_ptr<ClientConnection> connection;
     Time until;
   };
 
-  void probe(const std::string& address, Duration pause, Kept kept);
-  void probe_after(const std::string& address, Duration pause, Kept kept);
+  void probe(const std::string& address, Duration pause, KeptConnection kept);
+  void probe_after(const std::string& address, Duration pause, KeptConnection kept);
 
   Reactor& reactor_;
   Options options_;

@@ -15,19 +15,19 @@ namespace {
 constexpr char kMessage = 'm';
 constexpr char kPing = 'p';
 constexpr char kAnswer = 'a';
-constexpr char kTrouble = 't';
+constexpr char kProblem = 't';
 constexpr char kReport = 'r';
 constexpr char kNotice = 'n';
 constexpr char kNetwork = 'w';
 constexpr char kSide = 's';
-constexpr std::size_t kTroubleBytesMax = 200;
+constexpr std::size_t kProblemBytesMax = 200;
 constexpr std::size_t kReportBytesMax = 64U << 10U;
 
 constexpr std::uint32_t kPreviousRelease = 7;
 
 constexpr std::uint32_t kUnansweredMax = 3;
-constexpr Duration kAnswerPatience = seconds(1);
-constexpr Duration kAnswerWayMax = seconds(10);
+constexpr Duration kLateAnswerAfter = seconds(1);
+constexpr Duration kAnswerTransitMax = seconds(10);
 constexpr std::size_t kRepeatedBytesMax = 1U << 20U;
 
 Body with_priorities_in_payloads(const Body& message, Bodies& bodies) {
@@ -71,7 +71,7 @@ void PeerSession::begin(SessionId session) {
   // All agents connect at the same time after an election. Give each a different phase, so that
   // they do not keep pinging at the same time.
   constexpr std::int64_t kPhases = 1'000;
-  expect_answers(ping_interval() / kPhases * (1 + reactor_.clock().now().ns / 1'000 % kPhases));
+  check_liveness(ping_interval() / kPhases * (1 + reactor_.clock().now().ns / 1'000 % kPhases));
 }
 
 Duration PeerSession::ping_interval() const {
@@ -81,18 +81,18 @@ Duration PeerSession::ping_interval() const {
 // Pings the master periodically, and closes the session after kUnansweredMax pings without a reply.
 // TCP alone cannot detect a master that hangs, because its kernel still acknowledges the data.
 // Pings are counted instead of measuring time, because this process may itself have been paused.
-void PeerSession::expect_answers(Duration next) {
+void PeerSession::check_liveness(Duration next) {
   if (!open_) return;
-  if (unanswered_++ == kUnansweredMax) return cut();
+  if (unanswered_++ == kUnansweredMax) return abort();
   ping();
-  if (remote_.late) {
-    reactor_.after(std::min(kAnswerPatience, ping_interval() / 2), [self = weak_from_this()] {
+  if (remote_.on_late) {
+    reactor_.after(std::min(kLateAnswerAfter, ping_interval() / 2), [self = weak_from_this()] {
       const auto session = self.lock();
-      if (session && session->open_ && session->unanswered_ > 0) session->remote_.late();
+      if (session && session->open_ && session->unanswered_ > 0) session->remote_.on_late();
     });
   }
   reactor_.after(next, [self = weak_from_this()] {
-    if (const auto session = self.lock()) session->expect_answers(session->ping_interval());
+    if (const auto session = self.lock()) session->check_liveness(session->ping_interval());
   });
 }
 
@@ -107,7 +107,7 @@ void PeerSession::challenge(std::function<void()> answered) {
   challenge_answered_ = std::move(answered);
 }
 
-void PeerSession::notify(const std::string& notice) { stream_->write(kNotice + notice); }
+void PeerSession::send_notice(const std::string& notice) { stream_->write(kNotice + notice); }
 
 void PeerSession::send_network(const std::string& message) { stream_->write(kNetwork + message); }
 
@@ -115,16 +115,17 @@ void PeerSession::send_side(std::string_view frame) {
   if (is_open()) stream_->write(kSide + std::string(frame));
 }
 
-void PeerSession::cut() {
-  linger();
+void PeerSession::abort() {
+  keep_alive();
   stream_->close();
   end();
 }
 
 void PeerSession::send(const Body& message) {
-  if (remote_.registered && message.is<AgentRegistered>())
-    remote_.registered(message.as<AgentRegistered>().agent);
-  if (message.is<AgentRegistered>()) answer_awaited_until_ = reactor_.clock().now() + kAnswerWayMax;
+  if (remote_.on_registered && message.is<AgentRegistered>())
+    remote_.on_registered(message.as<AgentRegistered>().agent);
+  if (message.is<AgentRegistered>())
+    answer_awaited_until_ = reactor_.clock().now() + kAnswerTransitMax;
   // An agent repeats its registration. Skip the repetition while much data is unsent, because a
   // large earlier registration may still be in transit.
   if (message.is<RegisterAgent>() && stream_->unsent() > kRepeatedBytesMax) return;
@@ -135,7 +136,7 @@ void PeerSession::send(const Body& message) {
   if (!bytes.empty()) stream_->write(kMessage + bytes);
 }
 
-void PeerSession::send_trouble(const std::string& trouble) { stream_->write(kTrouble + trouble); }
+void PeerSession::send_problem(const std::string& trouble) { stream_->write(kProblem + trouble); }
 
 void PeerSession::send_report(const AgentReport& report) {
   stream_->write(kReport + report.abilities + '\0' + report.conditions);
@@ -146,19 +147,19 @@ void PeerSession::log_dropped(const std::string& why) {
 }
 
 void PeerSession::closed() {
-  linger();
+  keep_alive();
   stream_->close();
   open_ = false;
 }
 
-void PeerSession::linger() {
+void PeerSession::keep_alive() {
   reactor_.after({}, [self = shared_from_this()] {});
 }
 
 // Returns true if `frame` repeats a registration that the master has just answered. Agents repeat
 // their registration while a master is busy, and each copy lists all their tasks, so handling it
 // again would be expensive.
-bool PeerSession::repeats_answered(std::string_view frame) const {
+bool PeerSession::is_repeated_registration(std::string_view frame) const {
   return frame.size() == registration_bytes_ && reactor_.clock().now() < answer_awaited_until_ &&
          std::hash<std::string_view>()(frame) == registration_hash_;
 }
@@ -166,16 +167,16 @@ bool PeerSession::repeats_answered(std::string_view frame) const {
 void PeerSession::receive(std::string_view frame) {
   unanswered_ = 0;
   if (frame.empty()) return;
-  if (!remote_.accepts_frame()) return cut();
-  if (frame.front() == kNotice && remote_.noticed) remote_.noticed(frame.substr(1));
-  if (frame.front() == kNetwork && remote_.network) remote_.network(frame.substr(1));
-  if (frame.front() == kSide && remote_.side) remote_.side(frame.substr(1));
+  if (!remote_.accepts_frame()) return abort();
+  if (frame.front() == kNotice && remote_.on_notice) remote_.on_notice(frame.substr(1));
+  if (frame.front() == kNetwork && remote_.on_network) remote_.on_network(frame.substr(1));
+  if (frame.front() == kSide && remote_.on_side) remote_.on_side(frame.substr(1));
   if (frame.front() == kPing) stream_->write({&kAnswer, 1});
   if (frame.front() == kAnswer && ++answers_ == challenge_) challenge_answered_();
-  if (frame.front() == kTrouble) {
-    std::string trouble(frame.substr(1, kTroubleBytesMax));
+  if (frame.front() == kProblem) {
+    std::string trouble(frame.substr(1, kProblemBytesMax));
     std::erase_if(trouble, [](char letter) { return letter < ' ' || letter > '~'; });
-    router_.set_trouble(remote_.node, trouble);
+    router_.set_problem(remote_.node, trouble);
   }
   if (frame.front() == kReport && remote_.role == PeerRole::Agent &&
       frame.size() <= kReportBytesMax) {
@@ -183,13 +184,13 @@ void PeerSession::receive(std::string_view frame) {
     router_.set_report(remote_.node, {std::string(frame.substr(1, end - 1)),
                                       std::string(frame.substr(std::min(end + 1, frame.size())))});
   }
-  if (frame.front() != kMessage || repeats_answered(frame)) return;
+  if (frame.front() != kMessage || is_repeated_registration(frame)) return;
   Bodies& bodies = reactor_.loop().dispatcher().bodies();
   Body message = decode_message(frame.substr(1), remote_.role, bodies, remote_.encoding);
   if (!message) {
     log_dropped("received a message of " + std::to_string(frame.size()) +
                 " bytes that is unknown or damaged");
-    return cut();
+    return abort();
   }
   // In a registration, replace the principal that the agent claims with the authenticated one.
   if (message.is<RegisterAgent>()) {
@@ -197,7 +198,7 @@ void PeerSession::receive(std::string_view frame) {
     registration_hash_ = std::hash<std::string_view>()(frame);
     answer_awaited_until_ = {};
     RegisterAgent greeting = message.as<RegisterAgent>();
-    if (remote_.may_register && !remote_.may_register(greeting)) return cut();
+    if (remote_.may_register && !remote_.may_register(greeting)) return abort();
     greeting.principal = remote_.principal;
     greeting.earlier = remote_.encoding == kPreviousRelease;
     if (remote_.encoding < kPrioritiesEncoding) api::restore_priorities(greeting);
@@ -208,14 +209,14 @@ void PeerSession::receive(std::string_view frame) {
   router_.deliver(session_, std::move(message));
   reactor_.turn();
   // The engine must handle the message first, because `removed` makes it close this session.
-  if (is_removal && remote_.removed) reactor_.post(remote_.removed);
+  if (is_removal && remote_.on_removed) reactor_.post(remote_.on_removed);
 }
 
 void PeerSession::end() {
   if (!open_) return;
-  linger();
+  keep_alive();
   router_.end_session(session_);
-  if (remote_.lost) remote_.lost();
+  if (remote_.on_lost) remote_.on_lost();
   reactor_.turn();
   open_ = false;
 }

@@ -51,21 +51,21 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
     std::function<bool()> accepts_frame;
     // If the peer is a master, how long it may stay silent before the session is closed.
     Duration silence_max = FrameStream::kSilenceMax;
-    // `late` is called when a master is slow to answer a ping, and `lost` is called when the
+    // `on_late` is called when a master is slow to answer a ping, and `lost` is called when the
     // session is lost.
-    std::function<void()> late = {};
-    std::function<void()> lost = {};
-    std::function<void(std::string_view)> noticed = {};
+    std::function<void()> on_late = {};
+    std::function<void()> on_lost = {};
+    std::function<void(std::string_view)> on_notice = {};
     // Called when the master reports that the agent has been removed permanently.
-    std::function<void()> removed = {};
+    std::function<void()> on_removed = {};
     // Called for each registration if the peer is an agent. If it returns false, the session is
     // closed.
     std::function<bool(const RegisterAgent&)> may_register = {};
-    std::function<void(AgentId)> registered = {};
+    std::function<void(AgentId)> on_registered = {};
     // Called with each message about the private network. Earlier releases ignore these messages.
-    std::function<void(std::string_view)> network = {};
+    std::function<void(std::string_view)> on_network = {};
     // Called with each side message; see side_messages.hpp.
-    std::function<void(std::string_view)> side = {};
+    std::function<void(std::string_view)> on_side = {};
   };
 
   PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,
@@ -76,27 +76,27 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   // Sends a ping, and calls `answered` when the peer has answered this particular ping. A new call
   // replaces the callback of an earlier call.
   void challenge(std::function<void()> answered);
-  void notify(const std::string& notice);
+  void send_notice(const std::string& notice);
   void send_network(const std::string& message);
   void send_side(std::string_view frame);
-  void cut();
+  void abort();
   [[nodiscard]] bool is_open() const { return open_; }
   [[nodiscard]] const Text& principal() const { return remote_.principal; }
 
   void send(const Body& message) override;
   void closed() override;
-  void send_trouble(const std::string& trouble) override;
+  void send_problem(const std::string& trouble) override;
   void send_report(const AgentReport& report) override;
 
  private:
   [[nodiscard]] Duration ping_interval() const;
-  void expect_answers(Duration next);
-  [[nodiscard]] bool repeats_answered(std::string_view frame) const;
+  void check_liveness(Duration next);
+  [[nodiscard]] bool is_repeated_registration(std::string_view frame) const;
   void receive(std::string_view frame);
   void log_dropped(const std::string& why);
   void end();
   // Keeps this object alive until the handlers that are running now have returned.
-  void linger();
+  void keep_alive();
 
   Reactor& reactor_;
   SessionRouter& router_;

@@ -53,13 +53,13 @@ RemoteMaster::RemoteMaster(Reactor& reactor, SessionRouter& router, EventLog& lo
 
 RemoteMaster::~RemoteMaster() = default;
 
-Result<void> RemoteMaster::follow(const StoreAccess& store, Listed changed) {
+Result<void> RemoteMaster::watch_store(const StoreAccess& store, Listed changed) {
   const auto seen = [this, url = store.url.shown(), changed = std::move(changed)](
                         const Result<std::vector<std::string>>& masters) {
-    if (!masters) return report(url + ": " + masters.error().message);
-    if (masters->empty()) return report(url + ": no master is listed there");
+    if (!masters) return log_error_once(url + ": " + masters.error().message);
+    if (masters->empty()) return log_error_once(url + ": no master is listed there");
     if (*masters == addresses_) return;
-    list(*masters);
+    apply_master_list(*masters);
     changed(addresses_);
   };
   auto watch = MasterWatch::start(store, [this, seen](const auto& masters) {
@@ -70,13 +70,13 @@ Result<void> RemoteMaster::follow(const StoreAccess& store, Listed changed) {
   return {};
 }
 
-void RemoteMaster::list(const std::vector<std::string>& addresses) {
+void RemoteMaster::apply_master_list(const std::vector<std::string>& addresses) {
   const bool replaced = addresses_.empty() || addresses_.front() != addresses.front();
   addresses_ = addresses;
   const bool searched = std::exchange(search_, nullptr) != nullptr;
   if (replaced) {
     leading_.clear();
-    turn_to(addresses_.front(), true);
+    switch_leader(addresses_.front(), true);
   }
   if (searched) search();
 }
@@ -89,29 +89,29 @@ void RemoteMaster::dial(NodeId from) {
 void RemoteMaster::dial_at(NodeId from, const std::string& address, std::size_t redirects,
                            std::uint32_t encoding) {
   Link& link = links_[from];
-  if (link.give_up) link.give_up();
+  if (link.cancel) link.cancel();
   link = {.address = address, .number = link.number + 1};
   const std::string claim = claimant_.query ? claimant_.query(from) : "";
-  link.give_up = meseta::dial(
+  link.cancel = meseta::dial(
       reactor_, address, caller_, "/peer?" + query_ + std::to_string(encoding) + claim,
       [=, this, &link](Result<std::shared_ptr<FrameStream>> stream, const std::string& redirect,
                        unsigned status) {
-        link.give_up = nullptr;
+        link.cancel = nullptr;
         if (stream) return begin_session(from, *std::move(stream), encoding);
         const auto older = encoding_of_older_master(stream.error().message);
         if (encoding == kEncoding && older) return dial_at(from, address, redirects, *older);
         if (!redirect.empty() && redirects < kRedirectsMax) {
           return dial_at(from, redirect, redirects + 1);
         }
-        report(link.address + ": " + stream.error().message);
+        log_error_once(link.address + ": " + stream.error().message);
         if (status == kCopyStatus && claimant_.refused_as_copy) claimant_.refused_as_copy(from);
         if (status == kRemovedStatus && claimant_.removed) claimant_.removed();
         fail(from);
       },
       address == found_ ? std::exchange(found_connection_, nullptr) : nullptr);
-  if (!has_choice()) return;
+  if (!has_other_masters()) return;
   reactor_.after(kLeaderHeadStart, [this, &link, number = link.number] {
-    if (link.number == number && link.give_up) search();
+    if (link.number == number && link.cancel) search();
   });
 }
 
@@ -128,13 +128,14 @@ void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> strea
                              .encoding = encoding,
                              .accepts_frame = [this] { return end_search(), true; },
                              .silence_max = silence_max_,
-                             .noticed = noticed_,
-                             .removed = claimant_.removed,
-                             .network = network_};
-  if (side_ != nullptr) remote.side = std::bind_front(&SideMessages::deliver_to_agent, side_, from);
-  if (has_choice() || noticed_) {
-    remote.late = [this] { search(); };
-    remote.lost = [this, &link] {
+                             .on_notice = on_notice_,
+                             .on_removed = claimant_.removed,
+                             .on_network = network_};
+  if (side_ != nullptr)
+    remote.on_side = std::bind_front(&SideMessages::deliver_to_agent, side_, from);
+  if (has_other_masters() || on_notice_) {
+    remote.on_late = [this] { search(); };
+    remote.on_lost = [this, &link] {
       link.session.reset();
       search();
     };
@@ -148,9 +149,9 @@ void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> strea
   reactor_.turn();
 }
 
-void RemoteMaster::on_network(std::function<void(std::string_view)> heard,
+void RemoteMaster::on_network(std::function<void(std::string_view)> listener,
                               std::function<std::string()> report) {
-  network_ = std::move(heard);
+  network_ = std::move(listener);
   network_report_ = std::move(report);
 }
 
@@ -159,9 +160,9 @@ void RemoteMaster::send_network_report() {
   if (session && session->is_open() && network_report_) session->send_network(network_report_());
 }
 
-void RemoteMaster::carry(SideMessages& side) {
+void RemoteMaster::carry_side_messages(SideMessages& side) {
   side_ = &side;
-  side.reach_master_by([this](NodeId agent, std::string_view frame) {
+  side.set_master_sender([this](NodeId agent, std::string_view frame) {
     if (const auto session = links_[agent].session.lock()) session->send_side(frame);
   });
 }
@@ -169,10 +170,10 @@ void RemoteMaster::carry(SideMessages& side) {
 void RemoteMaster::fail(NodeId from) {
   router_.unreachable(from, node_);
   reactor_.turn();
-  if (has_choice()) search();
+  if (has_other_masters()) search();
 }
 
-bool RemoteMaster::has_choice() const {
+bool RemoteMaster::has_other_masters() const {
   const auto is_redirected = [this](const auto& link) {
     return link.second.address != addresses_.front();
   };
@@ -189,8 +190,9 @@ void RemoteMaster::search() {
     });
   };
   search_ = std::make_shared<LeaderSearch>(
-      reactor_, LeaderSearch::Options{caller_, query_ + std::to_string(kOldestMasterEncoding),
-                                      is_awaited, std::bind_front(&RemoteMaster::hear, this)});
+      reactor_,
+      LeaderSearch::Options{caller_, query_ + std::to_string(kOldestMasterEncoding), is_awaited,
+                            std::bind_front(&RemoteMaster::on_probe_answer, this)});
   search_->add(leader_);
   for (const std::string& address : addresses_) search_->add(address);
 }
@@ -201,7 +203,7 @@ void RemoteMaster::end_search() {
   if (store_) store_->set_urgent(false);
 }
 
-void RemoteMaster::hear(const std::string& address, const ProbeAnswer& answer) {
+void RemoteMaster::on_probe_answer(const std::string& address, const ProbeAnswer& answer) {
   if (answer.leads()) {
     end_search();
     // Keep the probe's connection for a short time. A dial that reuses it saves the leader a second
@@ -213,13 +215,13 @@ void RemoteMaster::hear(const std::string& address, const ProbeAnswer& answer) {
         if (kept.lock() == found_connection_) found_connection_ = nullptr;
       });
     }
-    return turn_to(address, remember_text(leading_, address));
+    return switch_leader(address, remember_text(leading_, address));
   }
   leading_.erase(address);
-  if (answer.redirect.empty()) report(address + ": " + answer.why);
+  if (answer.redirect.empty()) log_error_once(address + ": " + answer.why);
 }
 
-void RemoteMaster::turn_to(const std::string& leader, bool is_new) {
+void RemoteMaster::switch_leader(const std::string& leader, bool is_new) {
   leader_ = leader;
   for (auto& [agent, link] : links_) {
     if (link.active() ? link.address == leader : !is_new) continue;
@@ -228,14 +230,14 @@ void RemoteMaster::turn_to(const std::string& leader, bool is_new) {
     // backoff.
     reactor_.loop().post(agent, LeaderIs{NodeId{}, kEpoch}, reactor_.clock().now());
     reactor_.loop().post(agent, LeaderIs{node_, kEpoch}, reactor_.clock().now());
-    if (link.give_up) dial_at(agent, leader, 0);
+    if (link.cancel) dial_at(agent, leader, 0);
   }
   reactor_.turn();
 }
 
 // Logs a connection error. Each distinct error is logged only once until a session begins, because
 // agents retry continually.
-void RemoteMaster::report(const std::string& error) {
+void RemoteMaster::log_error_once(const std::string& error) {
   if (!remember_text(reported_, error)) return;
   log_.write(LogLevel::Warning, "master_unreachable", {{"why", error}});
 }

@@ -43,20 +43,20 @@ class RemoteMaster final : public RemotePeer {
   static constexpr Epoch kEpoch{1};
 
   // `addresses` are the masters' addresses, in the format of address.hpp. There must be at least
-  // one, unless follow() is called.
+  // one, unless watch_store() is called.
   RemoteMaster(Reactor& reactor, SessionRouter& router, EventLog& log,
                std::vector<std::string> addresses, Caller caller,
                Duration silence_max = FrameStream::kSilenceMax);
   ~RemoteMaster() override;
 
-  // follow() watches ZooKeeper or etcd for the masters' addresses. `changed` is called with each
-  // new list, in which the leader comes first.
+  // watch_store() watches ZooKeeper or etcd for the masters' addresses. `changed` is called with
+  // each new list, in which the leader comes first.
   using Listed = std::function<void(const std::vector<std::string>& addresses)>;
-  [[nodiscard]] Result<void> follow(const StoreAccess& store, Listed changed);
+  [[nodiscard]] Result<void> watch_store(const StoreAccess& store, Listed changed);
 
   // on_notice() sets the callback for the notices in which masters announce each other's addresses;
   // see accounts/notice.hpp.
-  void on_notice(std::function<void(std::string_view)> noticed) { noticed_ = std::move(noticed); }
+  void on_notice(std::function<void(std::string_view)> noticed) { on_notice_ = std::move(noticed); }
   void set_addresses(std::vector<std::string> addresses) { addresses_ = std::move(addresses); }
 
   // The callbacks through which this process claims its identity and learns the master's verdict.
@@ -68,15 +68,16 @@ class RemoteMaster final : public RemotePeer {
     std::function<void(NodeId)> refused_as_copy;
     std::function<void()> removed;
   };
-  void claim_by(Claimant claimant) { claimant_ = std::move(claimant); }
+  void set_claimant(Claimant claimant) { claimant_ = std::move(claimant); }
   // Returns the name by which masters recognize this process.
   [[nodiscard]] const std::string& process() const { return process_; }
 
-  // Sets the callbacks for the private network. `heard` is called with each message from the
-  // master. The result of `report()` is sent to the master at the start of each session.
-  void on_network(std::function<void(std::string_view)> heard, std::function<std::string()> report);
+  // Sets the callbacks for the private network. `listener` is called with each message from the
+  // master. The result of `log_error_once()` is sent to the master at the start of each session.
+  void on_network(std::function<void(std::string_view)> listener,
+                  std::function<std::string()> report);
   void send_network_report();
-  void carry(SideMessages& side);
+  void carry_side_messages(SideMessages& side);
 
   [[nodiscard]] NodeId node() const { return node_; }
   void dial(NodeId from) override;
@@ -89,23 +90,23 @@ class RemoteMaster final : public RemotePeer {
     std::string address;
     std::uint64_t number = 0;
     // Cancels the dial. It is set only while the dial is in progress.
-    std::function<void()> give_up;
+    std::function<void()> cancel;
     std::weak_ptr<PeerSession> session;
 
-    [[nodiscard]] bool active() const { return give_up || !session.expired(); }
+    [[nodiscard]] bool active() const { return cancel || !session.expired(); }
   };
 
   void dial_at(NodeId from, const std::string& address, std::size_t redirects,
                std::uint32_t encoding = kEncoding);
   void begin_session(NodeId from, std::shared_ptr<FrameStream> stream, std::uint32_t encoding);
   void fail(NodeId from);
-  [[nodiscard]] bool has_choice() const;
+  [[nodiscard]] bool has_other_masters() const;
   void search();
   void end_search();
-  void hear(const std::string& address, const ProbeAnswer& answer);
-  void list(const std::vector<std::string>& addresses);
-  void turn_to(const std::string& leader, bool is_new);
-  void report(const std::string& error);
+  void on_probe_answer(const std::string& address, const ProbeAnswer& answer);
+  void apply_master_list(const std::vector<std::string>& addresses);
+  void switch_leader(const std::string& leader, bool is_new);
+  void log_error_once(const std::string& error);
 
   Reactor& reactor_;
   SessionRouter& router_;
@@ -130,7 +131,7 @@ class RemoteMaster final : public RemotePeer {
   std::string found_;
   std::shared_ptr<ClientConnection> found_connection_;
   std::unique_ptr<MasterWatch> store_;
-  std::function<void(std::string_view)> noticed_;
+  std::function<void(std::string_view)> on_notice_;
   std::function<void(std::string_view)> network_;
   std::function<std::string()> network_report_;
   std::weak_ptr<PeerSession> network_session_;

@@ -19,7 +19,7 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kSecurityLookInterval = seconds(1);
+constexpr Duration kSecurityCheckInterval = seconds(1);
 constexpr std::int64_t kReminderSeconds = 86'400;
 constexpr std::int64_t kExpiryNoticeSecondsMax = 14 * kReminderSeconds;
 
@@ -67,7 +67,7 @@ struct SecurityWatch::Source {
   std::string error;
   std::uint64_t reloads = 0;
 
-  void look(bool asked) {
+  void check(bool asked) {
     const FilesStamp before = std::exchange(seen, stamp_of_files(files));
     if (!asked && seen != before) return;
     if (!asked && seen == tried && error.empty()) {
@@ -136,25 +136,25 @@ SecurityWatch::SecurityWatch(Reactor& reactor, EventLog& log, const Security& se
   }
   watch("credentials", security.credentials_file);
   watch("credential", security.caller.credential_file);
-  reactor_.after(kSecurityLookInterval, [this] { tick(); });
+  reactor_.after(kSecurityCheckInterval, [this] { tick(); });
 }
 
 SecurityWatch::~SecurityWatch() = default;
 
 void SecurityWatch::tick() {
-  reactor_.after(kSecurityLookInterval, [this] { tick(); });
+  reactor_.after(kSecurityCheckInterval, [this] { tick(); });
   for (Certificate& certificate : certificates_) certificate.warn(log_);
-  if (looking_) return;
+  if (checking_) return;
   const std::uint32_t received = sighups_received;
   const bool asked = std::exchange(sighups_served_, received) != received;
   if (asked) log_.write(LogLevel::Info, "reload_requested", {});
   if (sources_.empty()) return;
-  looking_ = true;
+  checking_ = true;
   const auto sources = std::make_shared<std::vector<Source>>(sources_);
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
       [sources, asked] {
-        for (Source& source : *sources) source.look(asked);
+        for (Source& source : *sources) source.check(asked);
       },
       [this, sources, asked] { update(std::move(*sources), asked); });
 }
@@ -169,7 +169,7 @@ void SecurityWatch::update(std::vector<Source> sources, bool asked) {
     }
   }
   sources_ = std::move(sources);
-  looking_ = false;
+  checking_ = false;
 }
 
 void SecurityWatch::write(MetricWriter& out) const {

@@ -47,7 +47,7 @@ class SecurityWatch {
   std::vector<Source> sources_;
   std::vector<Certificate> certificates_;
   std::uint32_t sighups_served_ = 0;
-  bool looking_ = false;  // True while a background thread is checking a copy of `sources_`.
+  bool checking_ = false;  // True while a background thread is checking a copy of `sources_`.
 };
 
 }  // namespace meseta

@@ -48,7 +48,7 @@ NodeId SessionRouter::add_peer(RemotePeer& peer) {
 
 void SessionRouter::remove_peer(NodeId node) {
   peers_.erase(node);
-  troubles_.erase(node);
+  problems_.erase(node);
   reports_.erase(node);
   loop_.remove(node);
 }
@@ -68,7 +68,7 @@ SessionId SessionRouter::connected(NodeId from, NodeId node, RemoteSession& remo
   const SessionId session = loop_.new_session(from, node);
   remote_.insert(session, RemoteEnd{&remote, node, from});
   dialed_[from] = session;
-  if (troubles_.contains(from)) remote.send_trouble(trouble(from));
+  if (problems_.contains(from)) remote.send_problem(problem(from));
   if (reports_.contains(from)) remote.send_report(report(from));
   loop_.post(from, SessionOpened{node, session}, clock_.now());
   return session;
@@ -105,13 +105,13 @@ void SessionRouter::end_sessions_with(NodeId host) {
   }
 }
 
-void SessionRouter::set_trouble(NodeId agent, const std::string& trouble) {
-  troubles_.erase(agent);
-  if (!trouble.empty()) troubles_.emplace(agent, trouble);
+void SessionRouter::set_problem(NodeId agent, const std::string& trouble) {
+  problems_.erase(agent);
+  if (!trouble.empty()) problems_.emplace(agent, trouble);
   const auto session = dialed_.find(agent);
   if (session == dialed_.end()) return;
   if (const RemoteEnd* const end = remote_.find(session->second))
-    end->remote->send_trouble(trouble);
+    end->remote->send_problem(trouble);
 }
 
 void SessionRouter::set_report(NodeId agent, const AgentReport& report) {
@@ -130,9 +130,9 @@ const AgentReport& SessionRouter::report(NodeId agent) const {
   return found == reports_.end() ? kNone : found->second;
 }
 
-std::string SessionRouter::trouble(NodeId agent) const {
-  const auto found = troubles_.find(agent);
-  return found == troubles_.end() ? "" : found->second;
+std::string SessionRouter::problem(NodeId agent) const {
+  const auto found = problems_.find(agent);
+  return found == problems_.end() ? "" : found->second;
 }
 
 }  // namespace meseta

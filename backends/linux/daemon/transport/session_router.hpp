@@ -39,7 +39,7 @@ class RemoteSession {
   virtual void send(const Body& message) = 0;
   // Called when the local component has closed the session. Nothing is sent afterwards.
   virtual void closed() = 0;
-  virtual void send_trouble(const std::string& /*trouble*/) {}
+  virtual void send_problem(const std::string& /*trouble*/) {}
   virtual void send_report(const AgentReport& /*report*/) {}
 };
 
@@ -97,8 +97,8 @@ class SessionRouter final : public Transport {
   // Records why an agent is degraded; an empty string means that it is not. If the agent runs in
   // this process, the reason is sent to its master, in the current session and in each later one.
   // It is not an engine message, because no decision of the engine depends on it.
-  void set_trouble(NodeId agent, const std::string& trouble);
-  [[nodiscard]] std::string trouble(NodeId agent) const;
+  void set_problem(NodeId agent, const std::string& trouble);
+  [[nodiscard]] std::string problem(NodeId agent) const;
   // Records an agent's report. If the agent runs in this process, the report is sent to its master
   // when it changes, and in each new session before the agent registers.
   void set_report(NodeId agent, const AgentReport& report);
@@ -124,7 +124,7 @@ class SessionRouter final : public Transport {
   NoComponent no_component_;
   std::map<NodeId, RemotePeer*> peers_;
   Lookup<SessionId, RemoteEnd> remote_;
-  std::map<NodeId, std::string> troubles_;
+  std::map<NodeId, std::string> problems_;
   std::map<NodeId, AgentReport> reports_;
   std::uint64_t abilities_revision_ = 0;
   // The most recent session that each local component has opened to a remote process.

@@ -24,16 +24,16 @@ class SideMessages {
 
   explicit SideMessages(Reactor& reactor) : reactor_(reactor) {}
 
-  void on_agents(Topic topic, Listener hear) { agents_[topic] = std::move(hear); }
-  void on_master(Topic topic, Listener hear) { master_[topic] = std::move(hear); }
+  void set_agent_listener(Topic topic, Listener listener) { agents_[topic] = std::move(listener); }
+  void set_master_listener(Topic topic, Listener listener) { master_[topic] = std::move(listener); }
   void to_agent(NodeId agent, Topic topic, const std::string& message);
   void to_master(NodeId agent, Topic topic, const std::string& message);
 
   // The functions in this group are called by the transports. A frame is the topic's character
   // followed by the message.
   void add_local_agent(NodeId agent) { local_agents_.insert(agent); }
-  void reach_agents_by(Listener send) { remote_agents_ = std::move(send); }
-  void reach_master_by(Listener send) { remote_master_ = std::move(send); }
+  void set_agent_sender(Listener send) { remote_agents_ = std::move(send); }
+  void set_master_sender(Listener send) { remote_master_ = std::move(send); }
   void deliver_to_agent(NodeId agent, std::string_view frame) const;
   void deliver_to_master(NodeId agent, std::string_view frame) const;
 

@@ -51,7 +51,7 @@ void DemandAges::handled(const Handled& what, std::span<const Want> wants) {
 void DemandAges::set_demand(SessionId session, const RoleDemand& demand, Time now) {
   const FrameworkId* const id = sessions_.find(session);
   if (id == nullptr) return;
-  Asker& asker = frameworks_[*id];
+  FrameworkDemand& asker = frameworks_[*id];
   // If the role had no shapes before, it was getting ordinary offers. These tasks may already have
   // been waiting for such offers, so their times are unknown.
   const auto known = asker.roles.find(demand.role);

@@ -51,7 +51,7 @@ class DemandAges {
     std::uint32_t count = 0;
   };
   using Shapes = std::map<Text, Shape>;
-  struct Asker {
+  struct FrameworkDemand {
     SessionId session;
     // True if the framework was created with this session. Otherwise the tasks in its first demands
     // may already have been waiting, so their times are unknown.
@@ -63,7 +63,7 @@ class DemandAges {
   [[nodiscard]] Shape* offered_shape(const Event& event, const TaskInfo& task,
                                      Shapes& shapes) const;
 
-  std::map<FrameworkId, Asker> frameworks_;
+  std::map<FrameworkId, FrameworkDemand> frameworks_;
   Lookup<SessionId, FrameworkId> sessions_;
   // The name of the shape that each outstanding offer was made for.
   std::map<OfferId, Text> offers_;

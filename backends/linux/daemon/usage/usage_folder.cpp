@@ -47,24 +47,24 @@ Result<void> UsageFolder::prepare(const std::string& path) {
 }
 
 UsageFolder::Outcome UsageFolder::write(const UsageBatch& batch) {
-  if (complete_ == Time{}) {
-    complete_ = batch.at;
+  if (complete_until_ == Time{}) {
+    complete_until_ = batch.at;
   } else if (!gap_ && append(file_.get(), size_, "", batch.events,
-                             usage_mark_line(batch.complete, batch.waiting))) {
-    complete_ = batch.complete;
+                             usage_mark_line(batch.complete_until, batch.waiting))) {
+    complete_until_ = batch.complete_until;
   } else {
-    lose(batch.events.size(), batch.at, "disk");
+    record_gap(batch.events.size(), batch.at, "disk");
   }
-  if (batch.dropped > 0) lose(batch.dropped, batch.at, "queue");
-  if (batch.present || batch.last) std::ignore = fdatasync(file_.get());
-  if (batch.present) begin_file(batch);
+  if (batch.dropped > 0) record_gap(batch.dropped, batch.at, "queue");
+  if (batch.snapshot || batch.last) std::ignore = fdatasync(file_.get());
+  if (batch.snapshot) begin_file(batch);
   remove_oldest_files();
   outcome_.wants_file = gap_ || batch.at - begun_ >= days(1) ||
                         usage_file_is_removed(file_.get()) ||
                         size_ >= std::max(bytes_max_ / kUsageFiles, first_size_ * 2);
   if (batch.last) {
     file_ = Descriptor();
-    complete_ = {};
+    complete_until_ = {};
     gap_.reset();
     older_.clear();
   }
@@ -89,8 +89,8 @@ bool UsageFolder::append(int file, std::int64_t& size, std::string text,
   return false;
 }
 
-void UsageFolder::lose(std::uint64_t events, Time until, const char* why) {
-  if (!gap_) gap_ = UsageGap{.from = complete_, .why = why};
+void UsageFolder::record_gap(std::uint64_t events, Time until, const char* why) {
+  if (!gap_) gap_ = UsageGap{.from = complete_until_, .why = why};
   gap_->to = until;
   gap_->events += events;
   outcome_.lost += events;
@@ -106,15 +106,15 @@ void UsageFolder::begin_file(const UsageBatch& batch) {
   std::ignore = prepare(path_);
   Descriptor file(open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640));
   std::int64_t size = 0;
-  if (!append(file.get(), size, head + gaps, *batch.present,
+  if (!append(file.get(), size, head + gaps, *batch.snapshot,
               usage_mark_line(batch.at, batch.waiting))) {
     if (file.get() >= 0) ::unlink(path.c_str());
-    return lose(0, batch.at, "disk");
+    return record_gap(0, batch.at, "disk");
   }
   file_ = std::move(file);
   first_size_ = size_ = size;
   gap_offset_ = std::ssize(head);
-  begun_ = complete_ = batch.at;
+  begun_ = complete_until_ = batch.at;
   gap_.reset();
   outcome_.error.clear();
   find_older_files(name);

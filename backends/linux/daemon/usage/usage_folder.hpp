@@ -25,12 +25,12 @@ struct UsageBatch {
   // The number of events that were dropped after `events` because the queue was full.
   std::uint64_t dropped = 0;
   // The time up to which the record is complete. No event before this time was dropped.
-  Time complete;
+  Time complete_until;
   Time at;
   std::uint64_t waiting = 0;
   // All agents and running tasks at the time `at`. If it is set, a new file is started with this
   // list after `events` have been written.
-  std::optional<std::vector<UsageEvent>> present;
+  std::optional<std::vector<UsageEvent>> snapshot;
   std::string cluster;
   bool last = false;  // True if this is the final batch, because the master has stopped leading.
 };
@@ -56,7 +56,7 @@ class UsageFolder {
  private:
   [[nodiscard]] bool append(int file, std::int64_t& size, std::string text,
                             std::span<const UsageEvent> events, const std::string& mark);
-  void lose(std::uint64_t events, Time until, const char* why);
+  void record_gap(std::uint64_t events, Time until, const char* why);
   void begin_file(const UsageBatch& batch);
   void find_older_files(const std::string& own);
   void remove_oldest_files();
@@ -71,7 +71,7 @@ class UsageFolder {
   Time begun_;
   // The time up to which the written record is complete. It is zero before the first batch after an
   // election.
-  Time complete_;
+  Time complete_until_;
   std::optional<UsageGap> gap_;
   // The path and size of each earlier file, the oldest first.
   std::deque<std::pair<std::string, std::int64_t>> older_;

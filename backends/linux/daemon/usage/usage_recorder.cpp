@@ -15,28 +15,28 @@ constexpr Duration kUsageRetryInterval = seconds(1);
 constexpr Duration kUsageReportAgeMax = minutes(1);
 
 UsageAmounts usage_amounts(const Resources& resources) {
-  UsageAmounts made;
+  UsageAmounts amounts;
   const Quantities all =
       resources.simple() ? resources.scalars() : resources.non_shared().scalars();
   all.for_each([&](const ResourceName& name, Quantity amount) {
-    made.emplace_back(name.view(), amount.milli);
+    amounts.emplace_back(name.view(), amount.milli);
   });
-  return made;
+  return amounts;
 }
 
 std::shared_ptr<const UsageAgent> usage_agent(AgentId id, const AgentInfo& info, Time now) {
-  UsageAgent made{.id = to_string(id),
-                  .hostname = info.hostname.str(),
-                  .domain = info.domain.str(),
-                  .resources = usage_amounts(info.resources),
-                  .start = now};
+  UsageAgent agent{.id = to_string(id),
+                   .hostname = info.hostname.str(),
+                   .domain = info.domain.str(),
+                   .resources = usage_amounts(info.resources),
+                   .start = now};
   for (const Resource& one : info.resources.reserved().list()) {
-    made.reserved.emplace(one.role(), usage_amounts(info.resources.reserved_to(one.role())));
+    agent.reserved.emplace(one.role(), usage_amounts(info.resources.reserved_to(one.role())));
   }
   for (const Attribute& one : info.attributes.list) {
-    made.attributes.emplace(one.name.str(), to_string(one).substr(one.name.view().size() + 1));
+    agent.attributes.emplace(one.name.str(), to_string(one).substr(one.name.view().size() + 1));
   }
-  return std::make_shared<const UsageAgent>(std::move(made));
+  return std::make_shared<const UsageAgent>(std::move(agent));
 }
 
 }  // namespace
@@ -53,34 +53,35 @@ UsageRecorder::UsageRecorder(Reactor& reactor, EventLog& log, const Master& mast
 UsageRecorder::~UsageRecorder() { end_term(); }
 
 void UsageRecorder::handled(const Handled& what, std::span<const Want> wants,
-                            std::span<const MasterNews> news) {
+                            std::span<const MasterNews> updates) {
   if (!master_.leading()) return end_term();
   if (what.event.kind() == kind_of<Elected>) {
     end_term();
     leads_ = true;
     cluster_ = to_string(what.event.as<Elected>().cluster);
-    hand_over(std::max(what.now, handed_), true);
+    submit_batch(std::max(what.now, submitted_at_), true);
   }
   if (what.event.kind() == kind_of<RegisterAgent>) {
     const auto& message = what.event.as<RegisterAgent>();
-    Report& said = reports_[message.agent] = {.at = what.now};
+    Report& registration = reports_[message.agent] = {.at = what.now};
     for (const RegisterAgent::Running& one : message.tasks) {
-      if (one.task && one.since != Time{}) said.since[{one.framework, one.task->name}] = one.since;
+      if (one.task && one.since != Time{})
+        registration.since[{one.framework, one.task->name}] = one.since;
     }
   }
-  for (const MasterNews& one : news) note(one, what);
+  for (const MasterNews& one : updates) apply_update(one, what);
   demands_.handled(what, wants);
 }
 
-void UsageRecorder::note(const MasterNews& news, const Handled& what) {
-  const StatusUpdate& status = news.status;
-  switch (news.kind) {
+void UsageRecorder::apply_update(const MasterNews& update, const Handled& what) {
+  const StatusUpdate& status = update.status;
+  switch (update.kind) {
     case MasterNews::Kind::TaskAdded:
-      return add_task(news, what);
+      return add_task(update, what);
     case MasterNews::Kind::TaskUpdated:
       return end_task(status, what.now);
     case MasterNews::Kind::AgentAdded:
-      agents_[status.agent] = usage_agent(status.agent, *news.agent, what.now);
+      agents_[status.agent] = usage_agent(status.agent, *update.agent, what.now);
       return enqueue({.agent = agents_[status.agent]}, what.now);
     case MasterNews::Kind::AgentRemoved:
       if (auto known = agents_.extract(status.agent)) {
@@ -93,19 +94,19 @@ void UsageRecorder::note(const MasterNews& news, const Handled& what) {
       const Slot slot = master_.frameworks().find(status.framework);
       return demands_.set_session(
           status.framework, slot == kNoSlot ? SessionId() : master_.frameworks()[slot].session,
-          news.kind == MasterNews::Kind::FrameworkAdded);
+          update.kind == MasterNews::Kind::FrameworkAdded);
   }
 }
 
-void UsageRecorder::add_task(const MasterNews& news, const Handled& what) {
-  const StatusUpdate& status = news.status;
-  const TaskInfo& info = *news.task;
-  const FrameworkInfo& owner = *news.framework;
+void UsageRecorder::add_task(const MasterNews& update, const Handled& what) {
+  const StatusUpdate& status = update.status;
+  const TaskInfo& info = *update.task;
+  const FrameworkInfo& owner = *update.framework;
   const Text role = !info.role.empty()    ? info.role
                     : owner.roles.empty() ? Text("*")
                                           : owner.roles[0];
   const auto task = std::make_shared<UsageTask>(UsageTask{
-      .framework = known_as(status.framework, news.framework),
+      .framework = known_as(status.framework, update.framework),
       .id = status.task.str(),
       .agent = to_string(status.agent),
       .framework_name = owner.name.str(),
@@ -120,10 +121,10 @@ void UsageRecorder::add_task(const MasterNews& news, const Handled& what) {
           what.event.kind() == kind_of<RegisterAgent> || what.event.kind() == kind_of<Stored>,
       .executor = static_cast<bool>(info.executor)});
   const TaskId id{status.framework, status.task};
-  if (const auto said = reports_.find(status.agent);
-      task->reported_by_agent && said != reports_.end()) {
-    const auto since = said->second.since.find(id);
-    if (since != said->second.since.end()) task->start = std::min(since->second, what.now);
+  if (const auto registration = reports_.find(status.agent);
+      task->reported_by_agent && registration != reports_.end()) {
+    const auto since = registration->second.since.find(id);
+    if (since != registration->second.since.end()) task->start = std::min(since->second, what.now);
   }
   if (is_terminal(status.state)) {
     return enqueue({.task = task, .end = task->start, .state = to_string(status.state)}, what.now);
@@ -144,7 +145,7 @@ void UsageRecorder::end_task(const StatusUpdate& status, Time now) {
 
 void UsageRecorder::enqueue(UsageEvent event, Time now) {
   if (batch_.events.size() < options_.queue_max) return batch_.events.push_back(std::move(event));
-  if (batch_.dropped++ == 0) batch_.complete = std::max(now, handed_);
+  if (batch_.dropped++ == 0) batch_.complete_until = std::max(now, submitted_at_);
 }
 
 void UsageRecorder::tick() {
@@ -161,7 +162,8 @@ void UsageRecorder::tick() {
   const Duration pause = !outcome_.error.empty() ? kUsageRetryInterval
                          : urgent                ? Duration{}
                                                  : kUsageMarkInterval;
-  if (leads_ && now - handed_ >= pause) hand_over(now, outcome_.wants_file || batch_.dropped > 0);
+  if (leads_ && now - submitted_at_ >= pause)
+    submit_batch(now, outcome_.wants_file || batch_.dropped > 0);
 }
 
 void UsageRecorder::report(UsageFolder::Outcome outcome) {
@@ -174,13 +176,13 @@ void UsageRecorder::report(UsageFolder::Outcome outcome) {
   outcome_ = std::move(outcome);
 }
 
-void UsageRecorder::hand_over(Time now, bool new_file) {
-  handed_ = batch_.at = now;
-  if (batch_.dropped == 0) batch_.complete = now;
+void UsageRecorder::submit_batch(Time now, bool new_file) {
+  submitted_at_ = batch_.at = now;
+  if (batch_.dropped == 0) batch_.complete_until = now;
   batch_.waiting = demands_.waiting();
   if (new_file) {
     batch_.cluster = cluster_;
-    std::vector<UsageEvent>& present = batch_.present.emplace();
+    std::vector<UsageEvent>& present = batch_.snapshot.emplace();
     present.reserve(agents_.size() + tasks_.size());
     for (const auto& [id, agent] : agents_) present.push_back({.agent = agent});
     for (const auto& [id, task] : tasks_) present.push_back({.task = task});
@@ -191,7 +193,7 @@ void UsageRecorder::hand_over(Time now, bool new_file) {
 void UsageRecorder::end_term() {
   if (!std::exchange(leads_, false)) return;
   batch_.last = true;
-  hand_over(reactor_.clock().now(), false);
+  submit_batch(reactor_.clock().now(), false);
   demands_ = {};
   agents_.clear();
   tasks_.clear();

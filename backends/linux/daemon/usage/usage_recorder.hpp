@@ -35,7 +35,8 @@ class UsageRecorder {
   UsageRecorder(const UsageRecorder&) = delete;
   UsageRecorder& operator=(const UsageRecorder&) = delete;
 
-  void handled(const Handled& what, std::span<const Want> wants, std::span<const MasterNews> news);
+  void handled(const Handled& what, std::span<const Want> wants,
+               std::span<const MasterNews> updates);
 
  private:
   // The data from an agent's registration message that are needed when its tasks are added.
@@ -45,13 +46,13 @@ class UsageRecorder {
     std::map<TaskId, Time> since;
   };
 
-  void note(const MasterNews& news, const Handled& what);
-  void add_task(const MasterNews& news, const Handled& what);
+  void apply_update(const MasterNews& update, const Handled& what);
+  void add_task(const MasterNews& update, const Handled& what);
   void end_task(const StatusUpdate& status, Time now);
   void enqueue(UsageEvent event, Time now);
   void tick();
   void report(UsageFolder::Outcome outcome);
-  void hand_over(Time now, bool new_file);
+  void submit_batch(Time now, bool new_file);
   void end_term();
 
   Reactor& reactor_;
@@ -67,7 +68,7 @@ class UsageRecorder {
   // added only in a later event.
   std::map<AgentId, Report> reports_;
   UsageBatch batch_;
-  Time handed_;  // The time at which the latest batch was handed to the writer.
+  Time submitted_at_;  // The time at which the latest batch was handed to the writer.
   UsageFolder::Outcome outcome_;
   UsageWriter writer_;
 };

@@ -10,7 +10,7 @@ UsageWriter::UsageWriter(UsageFolder folder)
 UsageWriter::~UsageWriter() {
   {
     const std::lock_guard lock(mutex_);
-    ends_ = true;
+    stopping_ = true;
   }
   changed_.notify_one();
   thread_.join();
@@ -29,7 +29,7 @@ std::optional<UsageFolder::Outcome> UsageWriter::outcome() {
 
 void UsageWriter::run() {
   for (std::unique_lock lock(mutex_);; batches_.pop_front()) {
-    changed_.wait(lock, [this] { return ends_ || !batches_.empty(); });
+    changed_.wait(lock, [this] { return stopping_ || !batches_.empty(); });
     if (batches_.empty()) return;
     UsageBatch& batch = batches_.front();
     lock.unlock();

@@ -36,7 +36,7 @@ class UsageWriter {
   // The batches that are not written yet. The first one is being written.
   std::deque<UsageBatch> batches_;
   UsageFolder::Outcome outcome_;
-  bool ends_ = false;
+  bool stopping_ = false;
   std::thread thread_;
 };
 

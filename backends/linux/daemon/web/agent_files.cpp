@@ -77,7 +77,7 @@ HttpResponse agent_content(const HttpRequest& request, std::string body,
   return response;
 }
 
-HttpResponse inert(HttpResponse response) {
+HttpResponse with_security_headers(HttpResponse response) {
   response.headers.emplace_back("X-Content-Type-Options", "nosniff");
   response.headers.emplace_back("Content-Security-Policy", "default-src 'none'; sandbox");
   response.headers.emplace_back("Cache-Control", "no-store");
@@ -143,9 +143,9 @@ void AgentFiles::relay(const std::string& address, const HttpRequest& request,
                 return exchange->answer(refused(
                     502, "Cannot read from the agent " + address + ": " + answer.error().message));
               }
-              exchange->answer(inert(answer->status == 200
-                                         ? agent_content(request, std::move(answer->body), place)
-                                         : agent_refusal(request, *answer)));
+              exchange->answer(with_security_headers(
+                  answer->status == 200 ? agent_content(request, std::move(answer->body), place)
+                                        : agent_refusal(request, *answer)));
             });
 }
 

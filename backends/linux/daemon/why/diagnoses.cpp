@@ -16,11 +16,11 @@ void Diagnoses::advance(const AllocatorBooks& allocator, Time now) {
 }
 
 void Diagnoses::step(const AllocatorBooks& allocator, Query query, std::size_t agents, Time now) {
-  auto made = allocator.diagnose_step({.framework = query.first, .role = query.second}, now, agents,
-                                      unfinished_[query]);
-  if (made && !*made) return;
+  auto diagnosis = allocator.diagnose_step({.framework = query.first, .role = query.second}, now,
+                                           agents, unfinished_[query]);
+  if (diagnosis && !*diagnosis) return;
   unfinished_.erase(query);
-  if (made) finished_.emplace(std::move(query), **std::move(made));
+  if (diagnosis) finished_.emplace(std::move(query), **std::move(diagnosis));
 }
 
 }  // namespace meseta

@@ -26,11 +26,11 @@ std::string capped_text(Priority asked, Priority priority, const Text& role) {
 PreemptionAnswer::PreemptionAnswer(const Master& leader, const View& view,
                                    const ClientDiagnosis& client, const Text& shape, Time now)
     : master_(leader), view_(view), client_(client), now_(now) {
-  const bool expected = leader.options().preemption.enabled || lends();
+  const bool expected = leader.options().preemption.enabled || has_lending_quota();
   for (const ShapeOutlook& one : leader.outlook(client.framework, client.role, now)) {
     if (one.held + one.waiting == 0 || (!shape.empty() && one.shape->name != shape)) continue;
     if ((expected || one.requested > 0) && ++waiting_ <= kShapesMax)
-      shapes_.push_back(explained(one));
+      shapes_.push_back(explain(one));
   }
 }
 
@@ -38,7 +38,7 @@ bool PreemptionAnswer::makes_room() const {
   return std::ranges::any_of(shapes_, [](const Shape& one) { return one.outlook.held > 0; });
 }
 
-bool PreemptionAnswer::lends() const {
+bool PreemptionAnswer::has_lending_quota() const {
   bool any = false;
   master_.allocator()->quotas().for_each_over(
       client_.role, [&](const Text& role, const Quota& quota) {
@@ -48,11 +48,11 @@ bool PreemptionAnswer::lends() const {
 }
 
 bool PreemptionAnswer::lacks_room() const {
-  const OfferObstacle obstacle = main_obstacle(client_);
-  return obstacle == OfferObstacle::NothingFree || obstacle == OfferObstacle::TooLittleFree;
+  const OfferObstacle wait_reason = main_wait_reason(client_);
+  return wait_reason == OfferObstacle::NothingFree || wait_reason == OfferObstacle::TooLittleFree;
 }
 
-PreemptionAnswer::Shape PreemptionAnswer::explained(const ShapeOutlook& outlook) const {
+PreemptionAnswer::Shape PreemptionAnswer::explain(const ShapeOutlook& outlook) const {
   Shape shape{.outlook = outlook};
   const std::string name =
       "'" + outlook.shape->name.str() + "' (priority " + std::to_string(outlook.priority) + ")";
@@ -62,8 +62,8 @@ PreemptionAnswer::Shape PreemptionAnswer::explained(const ShapeOutlook& outlook)
         ". Capacity for " + counted(outlook.held, "task") + " of " + name + hold_text(shape);
   }
   if (outlook.waiting > 0) {
-    const Explanation why = obstacle_of(outlook);
-    shape.obstacle = why.reason;
+    const Explanation why = wait_reason_of(outlook);
+    shape.wait_reason = why.reason;
     shape.text += ". Nothing is preempted for " +
                   (outlook.held > 0 ? std::to_string(outlook.waiting) + " more" : name) +
                   " because " + why.text;
@@ -114,7 +114,7 @@ std::string PreemptionAnswer::group_text(const Text& group) const {
   return "a group";
 }
 
-Explanation PreemptionAnswer::obstacle_of(const ShapeOutlook& outlook) const {
+Explanation PreemptionAnswer::wait_reason_of(const ShapeOutlook& outlook) const {
   const bool named = view_.quota(outlook.name) != nullptr && view_.sees_role(outlook.name);
   const std::string role = named ? "role '" + outlook.name.str() + "'" : "a role";
   switch (outlook.wait_reason) {
@@ -143,7 +143,7 @@ Explanation PreemptionAnswer::obstacle_of(const ShapeOutlook& outlook) const {
     case PreemptionWaitReason::NoLowerPriority:
       return {"no_lower_priority",
               std::string("no task has a lower priority") +
-                  (!lends() ? ""
+                  (!has_lending_quota() ? ""
                    : outlook.lender.empty()
                        ? ", and loans are taken back only for demand within the guarantee"
                        : " or uses a loan") +
@@ -184,9 +184,9 @@ std::string PreemptionAnswer::text_without_demand() const {
   const RolePriorities role = master_.allocator()->quotas().priorities(client_.role);
   const Priority asked = role.asked({}, info.priority);
   std::string text;
-  if (master_.options().preemption.enabled && (lacks_room() || asked > 0 || lends())) {
+  if (master_.options().preemption.enabled && (lacks_room() || asked > 0 || has_lending_quota())) {
     text = ". It has sent no demand, so nothing is preempted for it";
-    if (lends()) text += ", and its role neither lends nor gets loans back for it";
+    if (has_lending_quota()) text += ", and its role neither lends nor gets loans back for it";
     text += "; a framework sends one with REQUEST";
   }
   return text + capped_text(asked, role.highest, client_.role);
@@ -199,9 +199,9 @@ std::string PreemptionAnswer::text() const {
     text = ". Some unused resources are held for other demands, for which tasks were preempted";
   }
   if (!client_.on_demand && client_.own.empty()) return text + text_without_demand();
-  const std::size_t told = std::min(shapes_.size(), kShapesInTextMax);
-  for (std::size_t i = 0; i < told; ++i) text += shapes_[i].text;
-  if (waiting_ > told) text += ". It also waits for " + counted(waiting_ - told, "other shape");
+  const std::size_t shown = std::min(shapes_.size(), kShapesInTextMax);
+  for (std::size_t i = 0; i < shown; ++i) text += shapes_[i].text;
+  if (waiting_ > shown) text += ". It also waits for " + counted(waiting_ - shown, "other shape");
   return text;
 }
 
@@ -217,7 +217,7 @@ void PreemptionAnswer::write(JsonWriter& json) const {
     if (outlook.requested > outlook.priority)
       json.key("priority_asked").fixed(outlook.requested, 0);
     json.key("waiting").number(outlook.waiting);
-    if (outlook.waiting > 0) json.key("obstacle").text(shape.obstacle);
+    if (outlook.waiting > 0) json.key("obstacle").text(shape.wait_reason);
     json.key("held").number(outlook.held);
     if (outlook.held > 0) {
       json.key("agent_id").text(to_string(outlook.agent));

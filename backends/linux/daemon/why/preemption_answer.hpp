@@ -32,19 +32,19 @@ class PreemptionAnswer {
  private:
   struct Shape {
     ShapeOutlook outlook;
-    std::string obstacle;
+    std::string wait_reason;
     std::vector<const TaskRecord*> victims;
     Time grace_until;
     std::string text;
   };
 
-  [[nodiscard]] Shape explained(const ShapeOutlook& outlook) const;
+  [[nodiscard]] Shape explain(const ShapeOutlook& outlook) const;
   void add_victims(Shape& shape) const;
   [[nodiscard]] std::string hold_text(const Shape& shape) const;
-  [[nodiscard]] Explanation obstacle_of(const ShapeOutlook& outlook) const;
+  [[nodiscard]] Explanation wait_reason_of(const ShapeOutlook& outlook) const;
   [[nodiscard]] std::string group_text(const Text& group) const;
   [[nodiscard]] std::string text_without_demand() const;
-  [[nodiscard]] bool lends() const;
+  [[nodiscard]] bool has_lending_quota() const;
   [[nodiscard]] bool lacks_room() const;
 
   const Master& master_;

@@ -47,18 +47,19 @@ class WhyPage {
     const std::vector<const FrameworkRecord*> frameworks = visible_frameworks(id);
     if (!id.empty() && frameworks.empty()) return refused(404, "Unknown framework: " + id);
     if (task.empty()) {
-      return page(id.empty() ? of_role(frameworks, role) : of_framework(*frameworks.front(), role));
+      return page(id.empty() ? explain_role(frameworks, role)
+                             : explain_framework(*frameworks.front(), role));
     }
     is_task_unknown_ = false;
     // Search a team's own frameworks first, because other teams may have a task with the same name.
     auto own = frameworks;
     std::erase_if(own, [&](const FrameworkRecord* one) { return reader_.hides_details(*one); });
-    if (auto found = of_task(own, task)) return *std::move(found);
+    if (auto found = answer_for_task(own, task)) return *std::move(found);
     if (own.size() < frameworks.size()) {
-      if (auto found = of_task(frameworks, task)) return *std::move(found);
+      if (auto found = answer_for_task(frameworks, task)) return *std::move(found);
     }
     if (find_shape(frameworks, Text(task), role)) {
-      const Explanation why = of_client(*closest_);
+      const Explanation why = explain_client(*closest_);
       return page({why.reason, "task '" + task + "' is not launched yet, and " + why.text});
     }
     if (id.empty()) {
@@ -66,16 +67,16 @@ class WhyPage {
                               "; it is not launched yet (ask about its framework), or the master "
                               "has forgotten it");
     }
-    const Explanation why = of_framework(*frameworks.front(), role);
+    const Explanation why = explain_framework(*frameworks.front(), role);
     is_task_unknown_ = true;
     return page({why.reason, "task '" + task + "' is not known to the master, and " + why.text});
   }
 
  private:
-  std::optional<HttpResponse> of_task(std::span<const FrameworkRecord* const> frameworks,
-                                      const std::string& task) {
-    for (const auto search :
-         {&WhyPage::of_present_task, &WhyPage::of_unreachable_task, &WhyPage::of_completed_task}) {
+  std::optional<HttpResponse> answer_for_task(std::span<const FrameworkRecord* const> frameworks,
+                                              const std::string& task) {
+    for (const auto search : {&WhyPage::explain_present_task, &WhyPage::explain_unreachable_task,
+                              &WhyPage::explain_completed_task}) {
       for (const FrameworkRecord* const framework : frameworks) {
         if (const auto found = (this->*search)(*framework, Text(task))) {
           owner_ = framework;
@@ -104,7 +105,7 @@ class WhyPage {
 
   // Explains the end of the task that `rank_` describes. If the task was preempted, the reason is
   // left out, because with_rank() adds a sentence about the preemption.
-  Explanation ended_as(const api::StateChange& end) {
+  Explanation explain_end(const api::StateChange& end) {
     end_ = end;
     return {"ended", "has ended in the state " + std::string(to_string(end.state)) +
                          (rank_->preemption ? "" : reason_in_words(end))};
@@ -121,15 +122,15 @@ class WhyPage {
     return reported.empty() ? api::StateChange{.state = state} : reported.back();
   }
 
-  [[nodiscard]] std::optional<Explanation> of_present_task(const FrameworkRecord& owner,
-                                                           const Text& name) {
+  [[nodiscard]] std::optional<Explanation> explain_present_task(const FrameworkRecord& owner,
+                                                                const Text& name) {
     const Slot framework = master_.frameworks().find(owner.id);
     const Slot slot = framework == kNoSlot ? kNoSlot : master_.task_table().find(framework, name);
     if (slot == kNoSlot || !view_.sees(owner, *master_.task_table()[slot].info))
       return std::nullopt;
     const TaskRecord& task = master_.task_table()[slot];
     rank_.emplace(master_, master_history_, owner, *task.info, task.state);
-    if (is_terminal(task.state)) return ended_as(end_of(owner, *task.info, task.state));
+    if (is_terminal(task.state)) return explain_end(end_of(owner, *task.info, task.state));
     const AgentRecord& agent = master_.agents()[task.agent];
     const std::string place = "has its resources on agent '" + agent.info->hostname.str() + "'";
     if (!agent.session.valid()) return {{"agent_disconnected", place + ", which is disconnected"}};
@@ -139,27 +140,27 @@ class WhyPage {
     return {{"starting", place + " and is waiting for its files, its container or its executor"}};
   }
 
-  [[nodiscard]] std::optional<Explanation> of_unreachable_task(const FrameworkRecord& owner,
-                                                               const Text& name) {
+  [[nodiscard]] std::optional<Explanation> explain_unreachable_task(const FrameworkRecord& owner,
+                                                                    const Text& name) {
     const SharedRemovedTask task = master_history_.removed().unreachable(owner.id, name);
     if (!task || !view_.sees(owner, *task->info)) return std::nullopt;
     rank_.emplace(master_, master_history_, owner, *task->info, task->state());
-    if (is_terminal(task->state())) return ended_as(task->changes.back());
+    if (is_terminal(task->state())) return explain_end(task->changes.back());
     const Slot agent = master_.agents().find(task->agent);
     const std::string host =
         agent == kNoSlot ? to_string(task->agent) : master_.agents()[agent].info->hostname.str();
     return {{"agent_unreachable", "was on agent '" + host + "', which is marked unreachable"}};
   }
 
-  [[nodiscard]] std::optional<Explanation> of_completed_task(const FrameworkRecord& owner,
-                                                             const Text& name) {
+  [[nodiscard]] std::optional<Explanation> explain_completed_task(const FrameworkRecord& owner,
+                                                                  const Text& name) {
     const CompletedTasks completed = master_history_.completed_tasks(owner);
     for (std::size_t back = 1; back <= completed.size(); ++back) {
       const CompletedTasks::Entry one = completed.nth(completed.added() - back);
       if (one.info->name != name || !view_.sees(owner, *one.info)) continue;
       rank_.emplace(master_, master_history_, owner, *one.info, one.state);
-      return ended_as(one.removed ? one.removed->changes.back()
-                                  : end_of(owner, *one.info, one.state));
+      return explain_end(one.removed ? one.removed->changes.back()
+                                     : end_of(owner, *one.info, one.state));
     }
     return std::nullopt;
   }
@@ -188,8 +189,8 @@ class WhyPage {
     return false;
   }
 
-  Explanation of_role(const std::vector<const FrameworkRecord*>& frameworks,
-                      const std::string& role) {
+  Explanation explain_role(const std::vector<const FrameworkRecord*>& frameworks,
+                           const std::string& role) {
     std::size_t diagnosed = 0;
     for (const FrameworkRecord* const framework : frameworks) {
       for (const Text& own : framework->info->roles) {
@@ -198,14 +199,14 @@ class WhyPage {
           ++diagnosed;
       }
     }
-    if (closest_) return of_client(*closest_);
+    if (closest_) return explain_client(*closest_);
     return {"no_framework",
             "role '" + role + "' receives no offers because no framework is subscribed to it"};
   }
 
-  Explanation of_framework(const FrameworkRecord& framework, const std::string& role) {
+  Explanation explain_framework(const FrameworkRecord& framework, const std::string& role) {
     diagnose(framework, role.empty() ? std::nullopt : std::optional(Text(role)));
-    if (closest_) return of_client(*closest_);
+    if (closest_) return explain_client(*closest_);
     owner_ = &framework;
     const std::string begin =
         "framework '" + framework.info->name.str() + "' receives no offers because it ";
@@ -232,8 +233,8 @@ class WhyPage {
       const std::size_t offers = offers_of(framework, client.role);
       const bool waits =
           master_.options().preemption.enabled && waits_for(framework.id, client.role, {});
-      if (closest_ && std::tuple(waits, offers, main_obstacle(client)) <=
-                          std::tuple(waits_, offers_, main_obstacle(*closest_)))
+      if (closest_ && std::tuple(waits, offers, main_wait_reason(client)) <=
+                          std::tuple(waits_, offers_, main_wait_reason(*closest_)))
         continue;
       waits_ = waits;
       closest_ = client;
@@ -243,13 +244,13 @@ class WhyPage {
     return !found->clients.empty() && found->clients.front().own.empty();
   }
 
-  [[nodiscard]] Explanation of_client(const ClientDiagnosis& client) {
+  [[nodiscard]] Explanation explain_client(const ClientDiagnosis& client) {
     preemption_.emplace(master_, view_, client, shape_, now_);
-    const Explanation why = of_offers(client, preemption_->makes_room());
-    return {why.reason, why.text + team_limits() + preemption_->text()};
+    const Explanation why = explain_offers(client, preemption_->makes_room());
+    return {why.reason, why.text + team_limits_text() + preemption_->text()};
   }
 
-  [[nodiscard]] Explanation of_offers(ClientDiagnosis client, bool makes_room) const {
+  [[nodiscard]] Explanation explain_offers(ClientDiagnosis client, bool makes_room) const {
     const std::string name =
         "framework '" + owner_->info->name.str() + "' in role '" + client.role.str() + "' ";
     if (owner_->deactivated && owner_->session.valid()) {
@@ -270,20 +271,20 @@ class WhyPage {
                       return bound.team.empty() && view_.quota(bound.role) == nullptr;
                     });
     }
-    const Explanation why = explain_obstacle(client, now_);
-    const OfferObstacle obstacle = main_obstacle(client);
-    if (obstacle == OfferObstacle::Deactivated && !client.reasons.empty() && !client.paused &&
+    const Explanation why = explain_wait_reason(client, now_);
+    const OfferObstacle wait_reason = main_wait_reason(client);
+    if (wait_reason == OfferObstacle::Deactivated && !client.reasons.empty() && !client.paused &&
         master_.options().executors_per_agent_max) {
       return {why.reason,
               name + why.text + "; agents at --max-executors-per-agent count as deactivated"};
     }
     const bool has_had_offers =
-        obstacle == OfferObstacle::Refused || obstacle == OfferObstacle::RecentlyOffered;
-    return {why.reason, name + why.text + (has_had_offers ? limits_over(client.role) : "")};
+        wait_reason == OfferObstacle::Refused || wait_reason == OfferObstacle::RecentlyOffered;
+    return {why.reason, name + why.text + (has_had_offers ? quota_limits_text(client.role) : "")};
   }
 
   // Returns a text that says how much of its limits each team that owns the framework is using.
-  [[nodiscard]] std::string team_limits() const {
+  [[nodiscard]] std::string team_limits_text() const {
     const FrameworkInfo& info = *owner_->info;
     std::string text;
     for (const TeamUse& team : master_.team_use()) {
@@ -303,7 +304,7 @@ class WhyPage {
 
   // Returns a text that describes the quota limits of the role `own` and its ancestors. A limit on
   // one resource does not stop offers, but it can make them useless.
-  [[nodiscard]] std::string limits_over(const Text& own) const {
+  [[nodiscard]] std::string quota_limits_text(const Text& own) const {
     const Quotas& quotas = master_.allocator()->quotas();
     std::string text;
     quotas.for_each_over(own, [&](const Text& role, const Quota& quota) {

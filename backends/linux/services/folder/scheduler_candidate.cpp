@@ -52,9 +52,9 @@ void SchedulerCandidate::review(bool leads) {
   election_.report({.address = address_,
                     .version = MESETA_VERSION,
                     .leads = leads,
-                    .reached = reaches ? 1U : 0U});
+                    .probing_agents = reaches ? 1U : 0U});
   const bool outdone = !reaches && std::any_of(others.begin(), others.end(), [](const auto& other) {
-    return other.current && !other.leads && other.reached > 0;
+    return other.current && !other.leads && other.probing_agents > 0;
   });
   outdone_since_ = outdone ? std::optional(outdone_since_.value_or(now)) : std::nullopt;
 }

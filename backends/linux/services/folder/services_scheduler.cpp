@@ -74,8 +74,8 @@ Result<void> ServicesScheduler::run() {
       std::make_unique<SchedulerCandidate>(*election_, address, options_.masters, options_.lease);
   TRY(election_->run(address, {.elected = [this] { return lead(); },
                                .deposed = [this] { resign(); },
-                               .leader_is = [](const std::string&) {},
-                               .defers = [this] { return candidate_->defers(); }}));
+                               .leader_changed = [](const std::string&) {},
+                               .should_defer = [this] { return candidate_->defers(); }}));
   if (!tenure_) log_.write(LogLevel::Info, "scheduler_waits", {{"folder", folder_.path()}});
   reactor_.after({}, [this] { poll(); });
   reactor_.run();
@@ -137,7 +137,7 @@ void ServicesScheduler::poll() {
   reactor_.after(kRequestPoll, [this] { poll(); });
   candidate_->review(tenure_ != nullptr);
   if (!tenure_) return;
-  if (!election_->holds()) return election_->resign();
+  if (!election_->has_valid_lease()) return election_->resign();
   if (candidate_->must_hand_over()) {
     log_.write(LogLevel::Warning, "scheduler_hands_over", {{"folder", folder_.path()}});
     return election_->resign();
@@ -226,7 +226,7 @@ void ServicesScheduler::forget_framework() {
 
 void ServicesScheduler::after_turn() {
   if (!tenure_ || !result_) return;
-  if (!election_->holds()) return election_->resign();
+  if (!election_->has_valid_lease()) return election_->resign();
   if (framework_.subscribed()) tenure_->subscription.note_subscribed(framework_.id());
   if (auto stored = store(); !stored) return end(std::move(stored));
   framework_.flush();

@@ -253,7 +253,7 @@ MasterNamespaces::MasterNamespaces(Options options) : options_(std::move(options
     if (tenure_) tenure_->pass_network_news();
   });
   for (const auto topic : {SideMessages::Topic::Data, SideMessages::Topic::Paths}) {
-    options_.side.on_master(topic, [this, topic](NodeId agent, std::string_view bytes) {
+    options_.side.set_master_listener(topic, [this, topic](NodeId agent, std::string_view bytes) {
       if (tenure_) tenure_->pass_answer(agent, bytes, topic == SideMessages::Topic::Paths);
     });
   }

@@ -58,7 +58,7 @@ UseReport expected_use(const Master& master, const AgentRecord& agent) {
 
 MasterUse::MasterUse(Reactor& reactor, SideMessages& side, const Master& master)
     : reactor_(reactor), master_(master) {
-  side.on_master(SideMessages::Topic::Use, std::bind_front(&MasterUse::hear, this));
+  side.set_master_listener(SideMessages::Topic::Use, std::bind_front(&MasterUse::hear, this));
 }
 
 void MasterUse::hear(NodeId node, std::string_view bytes) {

@@ -109,7 +109,7 @@ void AgentApi::show(const api::AgentCall& call, const HttpRequest& request, api:
     reactor.run_in_background(
         Reactor::BackgroundQueue::General,
         [=, now = reactor.clock().now()] {
-          *body = api::containers_response(listing->with(measured, now), encoding);
+          *body = api::containers_response(listing->with_usage(measured, now), encoding);
         },
         // This callback holds `listing` so that it is freed on the reactor's thread, because the
         // listing shares objects with the engine.

@@ -19,7 +19,7 @@ api::ContainerEntry container_entry(api::ContainerPath path, const RunTask& run)
 
 Resources AgentReader::visible(const Resources& resources) const {
   return resources.filter([&](const Resource& one) {
-    return !one.reserved() || sees(Action::ViewRoles, Text(one.role()));
+    return !one.reserved() || can_see(Action::ViewRoles, Text(one.role()));
   });
 }
 
@@ -28,13 +28,13 @@ std::optional<Text> AgentReader::add_executor(FrameworkId framework, const Ref<T
   Ref<FrameworkInfo> owner = agent_.owners().find(framework);
   // If the agent has already forgotten the framework, use the task's user for the ACL check.
   if (!owner) owner = make_ref(FrameworkInfo{.user = task->user});
-  if (!sees(Action::ViewFrameworks, owner->user)) return std::nullopt;
-  auto& its = to.frameworks[framework];
-  its = {known_as(framework, owner), owner, its.completed && completed};
+  if (!can_see(Action::ViewFrameworks, owner->user)) return std::nullopt;
+  auto& entry = to.frameworks[framework];
+  entry = {known_as(framework, owner), owner, entry.completed && completed};
   const Ref<ExecutorInfo>& executor = task->executor;
   const Text& executor_user = executor && !executor->user.empty() ? executor->user : owner->user;
   const Text& user = task->user.empty() ? executor_user : task->user;
-  if (sees(Action::ViewExecutors, executor ? executor_user : user)) {
+  if (can_see(Action::ViewExecutors, executor ? executor_user : user)) {
     to.executors.insert({{framework, executor ? executor->name : task->name}, {task, completed}});
   }
   return user;
@@ -50,7 +50,7 @@ api::AgentContents AgentReader::contents(NodeId node, const DaemonInfo& info) co
   for (const bool completed : {false, true}) {
     for (const CompletedTask& task : completed ? agent_.completed() : agent_.running()) {
       const auto user = add_executor(task.framework, task.task, completed, all);
-      if (!user || !sees(Action::ViewTasks, *user)) continue;
+      if (!user || !can_see(Action::ViewTasks, *user)) continue;
       auto changes = info.task_changes(node, {task.framework, task.task->name});
       // The recorded state changes may belong to a later task with the same name. Drop them if they
       // do not end in this completed task's state.
@@ -68,8 +68,8 @@ AgentReader::Listing AgentReader::containers(const api::AgentCall& call, NodeId 
                                              const HostLauncher& launcher,
                                              const NamedContainers& named) const {
   const auto shows = [&](const RunTask& run) {
-    if (run.framework.valid()) return sees(Action::ViewContainers, run.task->user);
-    return call.show_standalone && sees(Action::ViewStandaloneContainers, run.task->user);
+    if (run.framework.valid()) return can_see(Action::ViewContainers, run.task->user);
+    return call.show_standalone && can_see(Action::ViewStandaloneContainers, run.task->user);
   };
   Listing all;
   for (const RunTask& run : agent_.launched()) {
@@ -92,7 +92,7 @@ AgentReader::Listing AgentReader::containers(const api::AgentCall& call, NodeId 
   return all;
 }
 
-std::vector<api::ContainerEntry> AgentReader::Listing::with(
+std::vector<api::ContainerEntry> AgentReader::Listing::with_usage(
     const HostLauncher::RunningContainers& measured, Time now) const {
   std::vector<api::ContainerEntry> all = entries;
   for (std::size_t i = 0; i < runs.size(); ++i) {

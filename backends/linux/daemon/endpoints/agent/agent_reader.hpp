@@ -31,7 +31,7 @@ class AgentReader {
     // Returns the entries with their process ids and usage filled in, without the containers that
     // are not running. `measured` has one element for each element of `runs`. Any thread may call
     // this function.
-    [[nodiscard]] std::vector<api::ContainerEntry> with(
+    [[nodiscard]] std::vector<api::ContainerEntry> with_usage(
         const HostLauncher::RunningContainers& measured, Time now) const;
   };
   // Returns the containers that the call asks for and the client may see. `node` is the agent's
@@ -41,7 +41,7 @@ class AgentReader {
                                    const NamedContainers& named) const;
 
  private:
-  [[nodiscard]] bool sees(Action action, const Text& value) const {
+  [[nodiscard]] bool can_see(Action action, const Text& value) const {
     return authorizer_.permits(subject_, action, {value, {}});
   }
   [[nodiscard]] Resources visible(const Resources& resources) const;

@@ -14,8 +14,8 @@ using ContainerCallType = api::AgentCall::Type;
 // The maximum number of clients that can wait for one container to end.
 constexpr std::size_t kWaitersMax = 64;
 
-HttpResponse about_container(unsigned status, const api::ContainerPath& path,
-                             const std::string& what) {
+HttpResponse container_response(unsigned status, const api::ContainerPath& path,
+                                const std::string& what) {
   return refused(status, "The container " + api::path_text(path) + " " + what);
 }
 
@@ -32,17 +32,17 @@ tl::expected<StreamFormat, HttpResponse> answer_format(const api::AgentCall& cal
 
 void answer_at_end(NamedContainer& container, bool older_form, api::Encoding encoding,
                    const std::shared_ptr<HttpExchange>& exchange) {
-  const auto tell = [=](const TaskEnded& end) {
+  const auto notify = [=](const TaskEnded& end) {
     exchange->answer(encoded_response(api::wait_response(end, older_form, encoding), encoding));
   };
-  if (container.end) return tell(*container.end);
+  if (container.end) return notify(*container.end);
   std::erase_if(container.waiters, [](const auto& waiter) { return waiter.has_left(); });
   if (container.waiters.size() == kWaitersMax) {
     return exchange->answer(
-        about_container(503, container.path, "has too many clients waiting for it"));
+        container_response(503, container.path, "has too many clients waiting for it"));
   }
   container.waiters.push_back(
-      {.has_left = [exchange] { return exchange->disconnected(); }, .notify = tell});
+      {.has_left = [exchange] { return exchange->disconnected(); }, .notify = notify});
 }
 
 }  // namespace
@@ -77,12 +77,12 @@ void ContainerCalls::handle(const api::AgentCall& call, NodeId agent, const Http
     feed_of(container)->add(*exchange, *format);
   } else if (container->kind == NamedContainer::Kind::Task) {
     exchange->answer(
-        about_container(409, call.container, "belongs to a task; end it with `meseta kill`"));
+        container_response(409, call.container, "belongs to a task; end it with `meseta kill`"));
   } else if (call.type == ContainerCallType::Kill) {
     exchange->answer(kill(container, call.signal));
   } else if (!container->end) {
     exchange->answer(
-        about_container(409, call.container, "is still running; kill it and wait for it first"));
+        container_response(409, call.container, "is still running; kill it and wait for it first"));
   } else {
     containers_.remove(container, [exchange] { exchange->answer({}); });
   }
@@ -98,7 +98,7 @@ void ContainerCalls::attach_input(const HttpRequest& head, const Exchange& excha
       return tl::unexpected(*std::move(denied));
     return find(*caller, call);
   };
-  std::make_shared<InputFeed>(exchange, *encoding, find_it)->go_on();
+  std::make_shared<InputFeed>(exchange, *encoding, find_it)->process_records();
 }
 
 std::optional<HttpResponse> ContainerCalls::denial_for_team(const Owners& owners,
@@ -139,21 +139,22 @@ ContainerCalls::Found ContainerCalls::find(const Subject& caller, const api::Age
   api::ContainerPath path = call.container;
   if (call.launch) path.pop_back();
   Container container = containers_.find(path);
-  if (!container) return tl::unexpected(about_container(404, path, "is unknown"));
+  if (!container) return tl::unexpected(container_response(404, path, "is unknown"));
   // An operator may have started a container as another user inside an executor's container. The
   // executor, which is the only kind of caller with claims, must not get access to that user.
   if (!caller.claims.empty() && container->other_user) {
-    return tl::unexpected(about_container(403, path, "runs as a user that an operator has chosen"));
+    return tl::unexpected(
+        container_response(403, path, "runs as a user that an operator has chosen"));
   }
   if (auto denied = access_.denial(caller, call, container->user))
     return tl::unexpected(*std::move(denied));
   const bool can_wait = call.type == ContainerCallType::Wait ||
                         (call.type == ContainerCallType::Kill && call.signal == SIGKILL);
   if (container->init == 0 && !container->end && !can_wait) {
-    return tl::unexpected(about_container(409, path, "is still being launched"));
+    return tl::unexpected(container_response(409, path, "is still being launched"));
   }
   if (container->end && (call.launch || call.type == ContainerCallType::Kill)) {
-    return tl::unexpected(about_container(404, path, "has ended"));
+    return tl::unexpected(container_response(404, path, "has ended"));
   }
   return container;
 }
@@ -168,8 +169,8 @@ ContainerCalls::Found ContainerCalls::launch(const Subject& caller, api::AgentCa
     return tl::unexpected(*std::move(denied));
   }
   if (const Container same = containers_.find(call.container); same && !same->end) {
-    return tl::unexpected(about_container(call.type == ContainerCallType::Launch ? 202 : 409,
-                                          call.container, "is already running"));
+    return tl::unexpected(container_response(call.type == ContainerCallType::Launch ? 202 : 409,
+                                             call.container, "is already running"));
   }
   if (containers_.running().size() >= NamedContainers::kRunningMax) {
     return tl::unexpected(refused(503, "Too many nested and standalone containers; at most " +
@@ -196,7 +197,7 @@ ContainerCalls::Found ContainerCalls::launch(const Subject& caller, api::AgentCa
 void ContainerCalls::answer_launch(const Container& container, const StreamFormat& format,
                                    const Exchange& exchange) {
   if (container->end) {
-    return exchange->answer(about_container(
+    return exchange->answer(container_response(
         400, container->path, "could not be launched: " + container->end->message.str()));
   }
   if (!container->session) return exchange->answer({});

@@ -14,12 +14,12 @@ constexpr std::size_t kInputRecordMax = 1U << 20U;
 
 }  // namespace
 
-void InputFeed::go_on() {
+void InputFeed::process_records() {
   while (exchange_ && !writing_) {
     const auto record = api::take_record(unread_, container_ ? kInputRecordMax : kFirstRecordMax);
     if (!record) return answer(refused(400, record.error().message));
     if (!*record) return receive();
-    container_ ? pass_on(**record) : attach(**record);
+    container_ ? forward(**record) : attach(**record);
   }
 }
 
@@ -39,7 +39,7 @@ void InputFeed::receive() {
           return self->answer(refused(400, "The input was cut off, or its chunks are malformed"));
         self->unread_ += text;
         self->complete_ = part == HttpPart::Last;
-        self->go_on();
+        self->process_records();
       });
 }
 
@@ -65,7 +65,7 @@ void InputFeed::attach(const std::string& record) {
   };
 }
 
-void InputFeed::pass_on(const std::string& record) {
+void InputFeed::forward(const std::string& record) {
   auto io = api::read_input_record(record, encoding_);
   if (!io) return answer(refused(400, io.error().message));
   if (io->type == api::ProcessIo::Type::Window) return container_->resize(io->window);
@@ -77,7 +77,7 @@ void InputFeed::pass_on(const std::string& record) {
   writing_ = true;
   container_->input->write(std::move(io->data), [self = shared_from_this()] {
     self->writing_ = false;
-    self->go_on();
+    self->process_records();
   });
 }
 

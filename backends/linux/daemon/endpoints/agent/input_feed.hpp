@@ -29,12 +29,12 @@ class InputFeed : public std::enable_shared_from_this<InputFeed> {
       : exchange_(std::move(exchange)), encoding_(encoding), find_(std::move(find)) {}
 
   // Handles the records that have been received so far, and then waits for more of the body.
-  void go_on();
+  void process_records();
 
  private:
   void receive();
   void attach(const std::string& record);
-  void pass_on(const std::string& record);
+  void forward(const std::string& record);
   void answer(HttpResponse response);
 
   // The client's request. Null after it has been answered.

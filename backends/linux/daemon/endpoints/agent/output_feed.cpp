@@ -49,16 +49,16 @@ void OutputFeed::add(HttpExchange& exchange, const StreamFormat& format,
   });
   if (std::exchange(begun_, true)) return;
   for (std::size_t source = 0; source < sources_.size(); ++source) read(source);
-  await_heartbeat();
+  schedule_heartbeat();
 }
 
 void OutputFeed::read(std::size_t source) {
   sources_.at(source)([weak = weak_from_this(), source](std::optional<std::string> data) {
-    if (const auto self = weak.lock()) self->pass_on(source, std::move(data));
+    if (const auto self = weak.lock()) self->forward(source, std::move(data));
   });
 }
 
-void OutputFeed::pass_on(std::size_t source, std::optional<std::string> data) {
+void OutputFeed::forward(std::size_t source, std::optional<std::string> data) {
   using Type = api::ProcessIo::Type;
   if (!data) {
     if (--open_ > 0) return;
@@ -80,12 +80,12 @@ void OutputFeed::send(const api::ProcessIo& io) {
     client.stream->write(api::with_size_line(api::output_record(io, client.encoding)));
 }
 
-void OutputFeed::await_heartbeat() {
+void OutputFeed::schedule_heartbeat() {
   reactor_.after(api::kProcessIoHeartbeat, [weak = weak_from_this()] {
     const auto self = weak.lock();
     if (!self) return;
     self->send({});
-    self->await_heartbeat();
+    self->schedule_heartbeat();
   });
 }
 

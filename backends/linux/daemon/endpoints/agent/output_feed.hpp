@@ -41,9 +41,9 @@ class OutputFeed : public std::enable_shared_from_this<OutputFeed> {
   };
 
   void read(std::size_t source);
-  void pass_on(std::size_t source, std::optional<std::string> data);
+  void forward(std::size_t source, std::optional<std::string> data);
   void send(const api::ProcessIo& io);
-  void await_heartbeat();
+  void schedule_heartbeat();
 
   Reactor& reactor_;
   // The readers of the container's stdout and stderr, in this order.

@@ -12,32 +12,33 @@ namespace {
 
 constexpr std::size_t kEventsPerStep = 64;
 
-// Returns the encoded event for `news`, or an empty string if the client may not see the event.
-std::string event_for(const MasterReader& reader, const MasterNews& news, api::Encoding encoding) {
-  const StatusUpdate& status = news.status;
-  const FrameworkRecord owner{.id = status.framework, .info = news.framework};
-  if (!news.agent && !reader.view().sees(owner)) return {};
-  if (news.task && !reader.view().sees(owner, *news.task)) return {};
-  switch (news.kind) {
+// Returns the encoded event for `change`, or an empty string if the client may not see the event.
+std::string event_for(const MasterReader& reader, const MasterNews& change,
+                      api::Encoding encoding) {
+  const StatusUpdate& status = change.status;
+  const FrameworkRecord owner{.id = status.framework, .info = change.framework};
+  if (!change.agent && !reader.view().sees(owner)) return {};
+  if (change.task && !reader.view().sees(owner, *change.task)) return {};
+  switch (change.kind) {
     case MasterNews::Kind::TaskAdded: {
       std::string event;
       reader.show(
-          owner, MasterReader::task(owner, *news.task, status.state),
+          owner, MasterReader::task(owner, *change.task, status.state),
           [&](const api::TaskDescription& task) { event = api::task_added(task, encoding); });
       return event;
     }
     case MasterNews::Kind::TaskUpdated:
       return api::task_updated(known_as(owner.id, owner.info),
-                               reader.update(owner, api::with_executor(status, *news.task)),
+                               reader.update(owner, api::with_executor(status, *change.task)),
                                encoding);
     case MasterNews::Kind::AgentAdded:
-      return api::agent_added(reader.agent(status.agent, news.agent), encoding);
+      return api::agent_added(reader.agent(status.agent, change.agent), encoding);
     case MasterNews::Kind::AgentRemoved:
       return api::agent_removed(status.agent, encoding);
     case MasterNews::Kind::FrameworkAdded:
-      return api::framework_added(reader.framework(owner, news.connected), encoding);
+      return api::framework_added(reader.framework(owner, change.connected), encoding);
     case MasterNews::Kind::FrameworkUpdated:
-      return api::framework_updated(reader.framework(owner, news.connected), encoding);
+      return api::framework_updated(reader.framework(owner, change.connected), encoding);
     case MasterNews::Kind::FrameworkRemoved:
       break;
   }
@@ -63,16 +64,16 @@ struct EventStreams::Subscriber {
 };
 
 EventStreams::EventStreams(Reactor& reactor, const Master& master, const MasterSources& sources,
-                           StateAnswers& answers)
+                           StateQueryQueue& answers)
     : reactor_(reactor), master_(master), sources_(sources), answers_(answers) {
   reactor_.after_turns([this] {
-    if (!all_.empty()) collect_news();
+    if (!all_.empty()) collect_events();
   });
   send_heartbeats();
 }
 
-void EventStreams::subscribe(StateAnswers::Request request, bool with_state) {
-  collect_news();
+void EventStreams::subscribe(StateQueryQueue::Request request, bool with_state) {
+  collect_events();
   if (all_.size() >= sources_.info.subscribers_max) {
     return request.exchange->answer(try_again("Too many subscribers: at most " +
                                               std::to_string(sources_.info.subscribers_max)));
@@ -86,10 +87,10 @@ void EventStreams::subscribe(StateAnswers::Request request, bool with_state) {
       Subscriber{.client = request.client, .encoding = request.encoding});
   all_.push_back(subscriber);
   request.begun = [this, subscriber] {
-    collect_news();
+    collect_events();
     subscriber->epoch = master_.epoch();
     subscriber->acls = master_.authorizer().version();
-    subscriber->next = news_end();
+    subscriber->next = events_end();
   };
   request.written = [this, subscriber, exchange = request.exchange](UnreadAnswer state) {
     subscriber->state = std::move(state);
@@ -109,13 +110,14 @@ void EventStreams::open(const Shared& subscriber, HttpExchange& exchange) {
   wake(subscriber);
 }
 
-void EventStreams::collect_news() {
+void EventStreams::collect_events() {
   std::erase_if(all_, [](const auto& subscriber) { return subscriber.expired(); });
   sources_.master_history.keep_news(!all_.empty());
-  for (MasterNews& one : sources_.master_history.take_news()) news_.push_back(std::move(one));
-  std::uint64_t needed = news_end();
+  for (MasterNews& one : sources_.master_history.take_news()) events_.push_back(std::move(one));
+  std::uint64_t needed = events_end();
   for (const auto& subscriber : all_) needed = std::min(needed, subscriber.lock()->next);
-  for (; news_begin_ < needed || news_.size() > kBehindMax; ++news_begin_) news_.pop_front();
+  for (; events_begin_ < needed || events_.size() > kBehindMax; ++events_begin_)
+    events_.pop_front();
   for (const Shared& subscriber : open_) wake(subscriber);
 }
 
@@ -137,12 +139,12 @@ void EventStreams::send_heartbeats() {
 // other events.
 bool EventStreams::can_continue(const Subscriber& subscriber) const {
   return master_.leading() && master_.epoch() == subscriber.epoch &&
-         master_.authorizer().version() == subscriber.acls && subscriber.next >= news_begin_;
+         master_.authorizer().version() == subscriber.acls && subscriber.next >= events_begin_;
 }
 
 void EventStreams::wake(const Shared& subscriber) {
   if (!can_continue(*subscriber)) return subscriber->stream->close();
-  const bool due = subscriber->heartbeat_due || subscriber->next < news_end();
+  const bool due = subscriber->heartbeat_due || subscriber->next < events_end();
   if (!due || subscriber->busy_since) return;
   subscriber->busy_since = reactor_.clock().now();
   reactor_.between_turns([this, subscriber] { write(subscriber); });
@@ -152,7 +154,7 @@ void EventStreams::write(const Shared& subscriber) {
   HttpStream& stream = *subscriber->stream;
   if (!can_continue(*subscriber)) return stream.close();
   if (subscriber->state->empty()) {
-    write_news(*subscriber);
+    write_events(*subscriber);
   } else {
     stream.write(std::move(subscriber->state->front()));
     subscriber->state->pop_front();
@@ -165,15 +167,15 @@ void EventStreams::write(const Shared& subscriber) {
   });
 }
 
-void EventStreams::write_news(Subscriber& subscriber) {
+void EventStreams::write_events(Subscriber& subscriber) {
   if (std::exchange(subscriber.heartbeat_due, false)) {
     subscriber.stream->write(api::operator_heartbeat(subscriber.encoding));
   }
   const MasterReader reader = sources_.read_as(subscriber.client);
-  const std::uint64_t end = std::min(news_end(), subscriber.next + kEventsPerStep);
+  const std::uint64_t end = std::min(events_end(), subscriber.next + kEventsPerStep);
   for (std::size_t bytes = 0; subscriber.next < end && bytes < api::LongMessage::kPieceSize;) {
     std::string event =
-        event_for(reader, news_[subscriber.next++ - news_begin_], subscriber.encoding);
+        event_for(reader, events_[subscriber.next++ - events_begin_], subscriber.encoding);
     bytes += event.size();
     subscriber.stream->write(std::move(event));
   }

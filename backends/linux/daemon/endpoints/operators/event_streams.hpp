@@ -26,11 +26,11 @@ class EventStreams {
 
   // All arguments must outlive this object, and this object must exist as long as the reactor runs.
   EventStreams(Reactor& reactor, const Master& master, const MasterSources& sources,
-               StateAnswers& answers);
+               StateQueryQueue& answers);
 
   // Handles a SUBSCRIBE call. If `with_state` is false, the SUBSCRIBED event has an empty state,
   // and is sent without queueing behind other clients that wait for a snapshot.
-  void subscribe(StateAnswers::Request request, bool with_state);
+  void subscribe(StateQueryQueue::Request request, bool with_state);
   [[nodiscard]] std::size_t subscribers() const { return open_.size(); }
 
  private:
@@ -38,23 +38,23 @@ class EventStreams {
   using Shared = std::shared_ptr<Subscriber>;
 
   void open(const Shared& subscriber, HttpExchange& exchange);
-  void collect_news();
+  void collect_events();
   void send_heartbeats();
   void wake(const Shared& subscriber);
   void write(const Shared& subscriber);
-  void write_news(Subscriber& subscriber);
+  void write_events(Subscriber& subscriber);
   [[nodiscard]] bool can_continue(const Subscriber& subscriber) const;
-  [[nodiscard]] std::uint64_t news_end() const { return news_begin_ + news_.size(); }
+  [[nodiscard]] std::uint64_t events_end() const { return events_begin_ + events_.size(); }
 
   Reactor& reactor_;
   const Master& master_;
   const MasterSources& sources_;
-  StateAnswers& answers_;
+  StateQueryQueue& answers_;
   // All subscribers, including those that are still waiting for their snapshot.
   std::vector<std::weak_ptr<Subscriber>> all_;
   std::vector<Shared> open_;  // The subscribers whose stream is open.
-  std::deque<MasterNews> news_;
-  std::uint64_t news_begin_ = 0;  // The sequence number of the first event in `news_`.
+  std::deque<MasterNews> events_;
+  std::uint64_t events_begin_ = 0;  // The sequence number of the first event in `events_`.
 };
 
 }  // namespace meseta

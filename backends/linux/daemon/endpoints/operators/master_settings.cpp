@@ -95,7 +95,7 @@ Result<void> MasterSettings::recover(const std::shared_ptr<RegistryStore>& regis
   // database only at this point, after they have been parsed successfully.
   for (const SavedSetting& setting : {saved_acls(), saved_whitelist()}) {
     const auto value = setting.value_in(entries).value_or(std::nullopt);
-    if (value) store(setting.with(*value));
+    if (value) store(setting.change_to(*value));
   }
   return {};
 }
@@ -171,7 +171,7 @@ void MasterSettings::put(std::string_view path, const std::string& json, const S
 
 void MasterSettings::save(const SavedSetting& setting, const std::string& value,
                           const OperatorSession::Answer& answer) {
-  store(setting.with(value), [this, answer](const Result<void>& saved) {
+  store(setting.change_to(value), [this, answer](const Result<void>& saved) {
     if (!master_.leading()) return answer(refused(503, "This master is no longer the leader"));
     if (saved) return answer({});
     answer(refused(500, "The change holds only until the next election, as it was not saved: " +

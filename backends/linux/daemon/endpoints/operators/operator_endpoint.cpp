@@ -222,7 +222,7 @@ void OperatorEndpoint::call(const HttpRequest& request,
         encoded_response(policy_answer(sources_, client, *query, encoding), encoding));
   }
   if (const auto* const query = std::get_if<api::StateQuery>(&*read)) {
-    const StateAnswers::Request waiting{*query, encoding, client, exchange};
+    const StateQueryQueue::Request waiting{*query, encoding, client, exchange};
     if (*query != api::StateQuery::Subscribe) return answers_.add(waiting);
     const std::string state = request.parameter("state");
     if (!state.empty() && state != "true" && state != "false")

@@ -52,9 +52,9 @@ class OperatorEndpoint {
 
   Parts parts_;
   MasterSources sources_;
-  StateAnswers answers_;
+  StateQueryQueue answers_;
   EventStreams streams_;
-  WhyAnswers why_;
+  WhyRequestQueue why_;
 };
 
 }  // namespace meseta

@@ -41,8 +41,8 @@ std::string unknown_subject(const Master& master, Message& message, const std::s
 // quota, and REMOVE_QUOTA fails if it has none. Clients of these calls do not know about
 // priorities. So priorities alone do not count as a quota, and the role's priorities are copied
 // into `change` to preserve them.
-Result<void> meet_former_quota(const Master& master, api::MasterChange& change,
-                               const Subject& client) {
+Result<void> check_quota_precondition(const Master& master, api::MasterChange& change,
+                                      const Subject& client) {
   if (!change.has_quota) return {};
   QuotaConfig& config = std::get<UpdateQuotas>(change.message).configs.front();
   const Text& role = config.role;
@@ -140,7 +140,7 @@ OperatorSession::OperatorSession(Reactor& reactor, SessionRouter& router, EventL
     : reactor_(reactor), router_(router), log_(log), master_(master), node_(node) {
   // A master that has lost the leadership ignores the calls that are in flight, so fail them here.
   reactor_.after_turns([this] {
-    if (!master_.leading()) give_up();
+    if (!master_.leading()) fail_waiting();
   });
 }
 
@@ -164,7 +164,8 @@ void OperatorSession::forward(std::uint64_t call) {
   const auto refuse_it = [&](unsigned status, const std::string& why) {
     waiting_.extract(call).mapped().answer(refused(status, why));
   };
-  if (const auto valid = meet_former_quota(master_, waiting.change, waiting.client); !valid) {
+  if (const auto valid = check_quota_precondition(master_, waiting.change, waiting.client);
+      !valid) {
     return refuse_it(400, valid.error().message);
   }
   if (waiting.change.kept_quota && !complete_quota(master_, waiting.change, waiting.client))
@@ -209,9 +210,9 @@ void OperatorSession::log_change(std::string_view call, const Subject& client,
 void OperatorSession::send(const Body& message) {
   if (!message.is<OperatorReply>()) return;
   const auto& reply = message.as<OperatorReply>();
-  const auto its = waiting_.extract(reply.call);
-  if (!its) return;
-  const auto& [change, client, unknown, answer, sent] = its.mapped();
+  const auto entry = waiting_.extract(reply.call);
+  if (!entry) return;
+  const auto& [change, client, unknown, answer, sent] = entry.mapped();
   if (is_change<UpdateQuotas>(change)) forward_quota_calls();
   if (reply.error.empty()) {
     log_change(
@@ -227,10 +228,10 @@ void OperatorSession::send(const Body& message) {
 
 void OperatorSession::closed() {
   session_ = {};
-  give_up();
+  fail_waiting();
 }
 
-void OperatorSession::give_up() {
+void OperatorSession::fail_waiting() {
   for (const auto& [call, waiting] : std::exchange(waiting_, {})) {
     waiting.answer(refused(503, "This master is no longer the leader"));
   }

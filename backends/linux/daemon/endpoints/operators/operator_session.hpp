@@ -63,7 +63,7 @@ class OperatorSession final : public RemoteSession {
   [[nodiscard]] bool must_wait(std::uint64_t call) const;
   void forward(std::uint64_t call);
   void forward_quota_calls();
-  void give_up();
+  void fail_waiting();
 
   Reactor& reactor_;
   SessionRouter& router_;

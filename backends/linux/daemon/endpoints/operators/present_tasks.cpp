@@ -7,7 +7,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kNotedPerStep = 256;
+constexpr std::size_t kCopiedPerStep = 256;
 
 PresentTasks::Task present_task_of(const TaskRecord& task) {
   return {task.info, task.status_uuid, task.generation, task.state, task.status_state};
@@ -16,13 +16,13 @@ PresentTasks::Task present_task_of(const TaskRecord& task) {
 }  // namespace
 
 PresentTasks::PresentTasks(const Master& master, MasterHistory& master_history) : master_(master) {
-  master_history.note_updates_in(updated_);
+  master_history.track_updates_in(updated_);
   for (const Slot slot : master.frameworks().ordered())
     unread_.push_back(master.frameworks()[slot].id);
 }
 
-bool PresentTasks::note_newer(const FrameworkRecord& framework, std::size_t most) {
-  OfFramework& noted = noted_[framework.id];
+bool PresentTasks::copy_newer(const FrameworkRecord& framework, std::size_t most) {
+  FrameworkTasks& noted = copied_[framework.id];
   const std::vector<Roster::Entry>& all = framework.tasks.entries();
   auto next = std::partition_point(all.begin(), all.end(), [&](Roster::Entry entry) {
     return entry.generation <= noted.launch;
@@ -38,16 +38,17 @@ bool PresentTasks::note_newer(const FrameworkRecord& framework, std::size_t most
   return next != all.end();
 }
 
-bool PresentTasks::note_some() {
+bool PresentTasks::copy_batch() {
   if (unread_.empty()) return false;
   const Slot slot = master_.frameworks().find(unread_.back());
-  if (slot == kNoSlot || !note_newer(master_.frameworks()[slot], kNotedPerStep)) unread_.pop_back();
+  if (slot == kNoSlot || !copy_newer(master_.frameworks()[slot], kCopiedPerStep))
+    unread_.pop_back();
   return true;
 }
 
 void PresentTasks::finish() {
   for (const Slot slot : master_.frameworks().ordered())
-    note_newer(master_.frameworks()[slot], SIZE_MAX);
+    copy_newer(master_.frameworks()[slot], SIZE_MAX);
   for (const TaskId& id : *updated_) {
     const Slot owner = master_.frameworks().find(id.framework);
     const Slot slot = owner == kNoSlot ? kNoSlot : master_.task_table().find(owner, id.name);
@@ -56,11 +57,11 @@ void PresentTasks::finish() {
   updated_ = nullptr;
 }
 
-std::optional<PresentTasks::Taken> PresentTasks::take() {
-  while (!noted_.empty() && noted_.begin()->second.tasks.empty()) noted_.erase(noted_.begin());
-  if (noted_.empty()) return std::nullopt;
-  auto& [framework, noted] = *noted_.begin();
-  Taken next{framework, std::move(noted.tasks.front())};
+std::optional<PresentTasks::Item> PresentTasks::take() {
+  while (!copied_.empty() && copied_.begin()->second.tasks.empty()) copied_.erase(copied_.begin());
+  if (copied_.empty()) return std::nullopt;
+  auto& [framework, noted] = *copied_.begin();
+  Item next{framework, std::move(noted.tasks.front())};
   noted.tasks.pop_front();
   if (const Task* const latest = latest_.find({framework, next.task.info->name}))
     next.task = latest->launch == next.task.launch ? *latest : Task();

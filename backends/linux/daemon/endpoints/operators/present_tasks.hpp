@@ -1,7 +1,7 @@
 // PresentTasks is a snapshot of the master's current tasks. The tasks are copied in small steps so
 // that the master is not blocked, but the result reflects a single instant: the call of finish().
 //
-//     note_some() ... note_some()     finish()       take() ... take()
+//     copy_batch() ... copy_batch()     finish()       take() ... take()
 //     the engine runs in between      the snapshot
 //
 // finish() reads the tasks that were launched or updated during the copy. MasterHistory records
@@ -31,7 +31,7 @@ class PresentTasks {
     TaskState state = TaskState::Staging;
     TaskState status_state = TaskState::Staging;
   };
-  struct Taken {
+  struct Item {
     FrameworkId framework;
     Task task;
   };
@@ -41,18 +41,18 @@ class PresentTasks {
 
   // Copies the next batch of tasks. Returns false when nothing is left to copy, and finish() should
   // be called.
-  bool note_some();
+  bool copy_batch();
   void finish();
   // Removes and returns the next task of the snapshot, ordered by framework and then by launch.
   // Returns nullopt after the last task.
-  [[nodiscard]] std::optional<Taken> take();
+  [[nodiscard]] std::optional<Item> take();
 
  private:
   // Copies up to `most` tasks of the framework that were launched after the tasks already copied.
   // Returns true if more tasks remain.
-  bool note_newer(const FrameworkRecord& framework, std::size_t most);
+  bool copy_newer(const FrameworkRecord& framework, std::size_t most);
 
-  struct OfFramework {
+  struct FrameworkTasks {
     std::deque<Task> tasks;
     // The launch number (generation) of the newest task that has been examined.
     std::uint32_t launch = 0;
@@ -60,7 +60,7 @@ class PresentTasks {
 
   const Master& master_;
   std::vector<FrameworkId> unread_;
-  std::map<FrameworkId, OfFramework> noted_;
+  std::map<FrameworkId, FrameworkTasks> copied_;
   std::shared_ptr<std::set<TaskId>> updated_ = std::make_shared<std::set<TaskId>>();
   Lookup<TaskId, Task> latest_;  // The state of each task in `updated_` at the time of finish().
 };

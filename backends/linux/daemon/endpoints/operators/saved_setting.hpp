@@ -16,7 +16,7 @@ struct SavedSetting {
   std::string name;
   std::string configured;  // The current value of the flag, as a single line.
 
-  [[nodiscard]] EntryChange with(const std::string& value) const {
+  [[nodiscard]] EntryChange change_to(const std::string& value) const {
     return {name, configured + "\n" + value};
   }
   // Returns the value that is saved in `entries`. Returns nullopt if there is none, or if it was

@@ -9,7 +9,7 @@ namespace meseta {
 namespace {
 
 constexpr Duration kSnapshotStep = microseconds(100);
-constexpr std::size_t kLongAnswerFrom = 100'000;  // Tasks.
+constexpr std::size_t kLongAnswerTasksMin = 100'000;  // Tasks.
 
 HttpResponse response_in_pieces(const UnreadAnswer& pieces, api::Encoding encoding) {
   HttpResponse response = encoded_response({}, encoding);
@@ -29,7 +29,7 @@ HttpResponse try_again(const std::string& why) {
   return response;
 }
 
-void StateAnswers::add(Request request) {
+void StateQueryQueue::add(Request request) {
   if (waiting_.size() == kWaitingMax) {
     return request.exchange->answer(try_again(
         "Too many clients are waiting for the state: at most " + std::to_string(kWaitingMax)));
@@ -38,7 +38,7 @@ void StateAnswers::add(Request request) {
   if (waiting_.size() == 1) reactor_.between_turns([this] { step(); });
 }
 
-void StateAnswers::step() {
+void StateQueryQueue::step() {
   if (advance(waiting_.front())) {
     snapshot_.reset();
     tasks_.reset();
@@ -48,7 +48,7 @@ void StateAnswers::step() {
   if (!waiting_.empty()) reactor_.between_turns([this] { step(); });
 }
 
-bool StateAnswers::advance(const Request& request) {
+bool StateQueryQueue::advance(const Request& request) {
   const auto refuse_it = [&](const char* why) {
     request.exchange->answer(try_again(why));
     return true;
@@ -59,7 +59,7 @@ bool StateAnswers::advance(const Request& request) {
   }
   // Drop a large request whose client has disconnected. Otherwise a client that times out and
   // retries would wait behind its own abandoned requests.
-  if (master.tasks() >= kLongAnswerFrom && request.exchange->disconnected())
+  if (master.tasks() >= kLongAnswerTasksMin && request.exchange->disconnected())
     return refuse_it("The client has closed its connection");
   if (!epoch_) {
     if (unread_bytes() > kUnreadMax)
@@ -68,7 +68,7 @@ bool StateAnswers::advance(const Request& request) {
     if (StateSnapshot::has_tasks(request.query)) tasks_.emplace(master, sources_.master_history);
   }
   if (!snapshot_) {
-    for (const Time end = reactor_.clock().now() + kSnapshotStep; tasks_ && tasks_->note_some();) {
+    for (const Time end = reactor_.clock().now() + kSnapshotStep; tasks_ && tasks_->copy_batch();) {
       if (reactor_.clock().now() >= end) return false;
     }
     snapshot_.emplace(sources_, request.client, request.query, request.encoding,
@@ -89,7 +89,7 @@ bool StateAnswers::advance(const Request& request) {
   return true;
 }
 
-std::size_t StateAnswers::unread_bytes() {
+std::size_t StateQueryQueue::unread_bytes() {
   std::erase_if(unread_, [](const auto& answer) { return answer.expired(); });
   std::size_t bytes = 0;
   for (const auto& answer : unread_) {

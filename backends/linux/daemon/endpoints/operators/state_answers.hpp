@@ -1,4 +1,4 @@
-// StateAnswers is the queue of clients that wait for the answer to a StateQuery.
+// StateQueryQueue is the queue of clients that wait for the answer to a StateQuery.
 //
 // One answer is written at a time, in steps of 0.1 ms between the engine's events. An answer stays
 // in memory until its client has read it. While the unread answers take too much memory, other
@@ -22,7 +22,7 @@ namespace meseta {
 // they are sent.
 using UnreadAnswer = std::shared_ptr<std::deque<std::string>>;
 
-class StateAnswers {
+class StateQueryQueue {
  public:
   static constexpr std::size_t kWaitingMax = 256;  // The maximum number of clients in the queue.
   // No new answer is started while the unread answers take more than this many bytes. A single
@@ -43,7 +43,7 @@ class StateAnswers {
 
   // Both arguments must outlive this object, and this object must exist as long as the reactor
   // runs.
-  StateAnswers(Reactor& reactor, const MasterSources& sources)
+  StateQueryQueue(Reactor& reactor, const MasterSources& sources)
       : reactor_(reactor), sources_(sources) {}
 
   void add(Request request);

@@ -61,12 +61,13 @@ StateSnapshot::StateSnapshot(const MasterSources& sources, const Subject& client
     steps_.once([this] { text_.close(); });
   };
   const bool all = query == Query::State || query == Query::Subscribe;
-  if (has_tasks(query)) add_part("get_tasks", &StateSnapshot::note_tasks);
-  if (all || query == Query::Executors) add_part("get_executors", &StateSnapshot::note_executors);
+  if (has_tasks(query)) add_part("get_tasks", &StateSnapshot::collect_tasks);
+  if (all || query == Query::Executors)
+    add_part("get_executors", &StateSnapshot::collect_executors);
   if (all || query == Query::Frameworks)
-    add_part("get_frameworks", &StateSnapshot::note_frameworks);
-  if (all || query == Query::Agents) add_part("get_agents", &StateSnapshot::note_agents);
-  if (query == Query::Operations) add_part("get_operations", &StateSnapshot::note_operations);
+    add_part("get_frameworks", &StateSnapshot::collect_frameworks);
+  if (all || query == Query::Agents) add_part("get_agents", &StateSnapshot::collect_agents);
+  if (query == Query::Operations) add_part("get_operations", &StateSnapshot::collect_operations);
 }
 
 // Adds the steps that write the list `field`. Each step writes one entry and then frees it.
@@ -86,7 +87,7 @@ const FrameworkRecord* StateSnapshot::remember(const FrameworkRecord& framework)
   return &owners_.back();
 }
 
-void StateSnapshot::note_tasks() {
+void StateSnapshot::collect_tasks() {
   tasks_->finish();
   std::map<FrameworkId, const FrameworkRecord*> owners;
   std::deque<Task> unreachable;
@@ -160,7 +161,7 @@ void StateSnapshot::write_task(const Task& task) {
   reader_.show(*task.owner, shown, write);
 }
 
-void StateSnapshot::note_executors() {
+void StateSnapshot::collect_executors() {
   struct Executor {
     const FrameworkRecord* owner;
     Ref<ExecutorInfo> info;
@@ -180,7 +181,7 @@ void StateSnapshot::note_executors() {
   });
 }
 
-void StateSnapshot::note_frameworks() {
+void StateSnapshot::collect_frameworks() {
   std::deque<const FrameworkRecord*> present;
   for_each_visible(master_, reader_.view(),
                    [&](const FrameworkRecord& one) { present.push_back(remember(one)); });
@@ -228,7 +229,7 @@ void StateSnapshot::write_offers(const FrameworkRecord& framework) {
            [this, name](const InverseOffer& offer) { api::add_inverse_offer(name, offer, text_); });
 }
 
-void StateSnapshot::note_agents() {
+void StateSnapshot::collect_agents() {
   using Known = std::pair<AgentId, Ref<AgentInfo>>;
   std::deque<Known> present;
   std::deque<Known> recovered;
@@ -245,7 +246,7 @@ void StateSnapshot::note_agents() {
   });
 }
 
-void StateSnapshot::note_operations() {
+void StateSnapshot::collect_operations() {
   const OperationTable& table = master_.operation_table();
   std::deque<OperationRecord> all;
   for (const Slot agent : master_.agents().ordered()) {

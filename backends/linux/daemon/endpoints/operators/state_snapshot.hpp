@@ -50,11 +50,11 @@ class StateSnapshot {
   template <class Entry, class Write>
   void add_list(const char* field, std::deque<Entry> entries, Write write);
   const FrameworkRecord* remember(const FrameworkRecord& framework);
-  void note_tasks();
-  void note_executors();
-  void note_frameworks();
-  void note_agents();
-  void note_operations();
+  void collect_tasks();
+  void collect_executors();
+  void collect_frameworks();
+  void collect_agents();
+  void collect_operations();
   void write_task(const Task& task);
   void write_offers(const FrameworkRecord& framework);
   void write_operation(const OperationRecord& record);

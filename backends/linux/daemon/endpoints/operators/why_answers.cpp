@@ -6,8 +6,8 @@
 
 namespace meseta {
 
-void WhyAnswers::add(const HttpRequest& request, Subject client,
-                     std::shared_ptr<HttpExchange> exchange) {
+void WhyRequestQueue::add(const HttpRequest& request, Subject client,
+                          std::shared_ptr<HttpExchange> exchange) {
   Question question{{.query = request.query},
                     std::move(client),
                     std::move(exchange),
@@ -22,12 +22,12 @@ void WhyAnswers::add(const HttpRequest& request, Subject client,
   if (waiting_.size() == 1) reactor_.between_turns([this] { step(); });
 }
 
-void WhyAnswers::step() {
+void WhyRequestQueue::step() {
   if (advance(waiting_.front())) waiting_.pop_front();
   if (!waiting_.empty()) reactor_.between_turns([this] { step(); });
 }
 
-bool WhyAnswers::advance(Question& question) {
+bool WhyRequestQueue::advance(Question& question) {
   const Master& master = sources_.master;
   const Time now = reactor_.loop_clock().now();
   std::optional<HttpResponse> response;

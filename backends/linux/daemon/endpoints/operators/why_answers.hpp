@@ -1,5 +1,5 @@
-// WhyAnswers answers requests for /why. A request that cannot be answered in one step is queued,
-// and computed in steps between the engine's events.
+// WhyRequestQueue answers requests for /why. A request that cannot be answered in one step is
+// queued, and computed in steps between the engine's events.
 #pragma once
 
 #include <cstddef>
@@ -12,13 +12,13 @@
 
 namespace meseta {
 
-class WhyAnswers {
+class WhyRequestQueue {
  public:
   static constexpr std::size_t kWaitingMax = 256;  // The maximum number of clients in the queue.
 
   // Both arguments must outlive this object, and this object must exist as long as the reactor
   // runs.
-  WhyAnswers(Reactor& reactor, const MasterSources& sources)
+  WhyRequestQueue(Reactor& reactor, const MasterSources& sources)
       : reactor_(reactor), sources_(sources) {}
 
   // Answers a request for /why, either immediately or later. The master must be the leader.

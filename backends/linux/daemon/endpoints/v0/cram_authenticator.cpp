@@ -110,13 +110,13 @@ bool CramAuthenticator::handle(const Messenger::Incoming& message) {
   } else if (attempt == nullptr || attempt->last) {
     messenger_.drop(message, "the sender is not authenticating");
   } else if (const auto value = api::v0::authentication_value(message.body); !value) {
-    break_off(*attempt, "the message does not parse");
+    abort_attempt(*attempt, "the message does not parse");
   } else if (*step == CramStep::Start && attempt->challenge.empty()) {
     challenge(*attempt, *value);
   } else if (*step == CramStep::Step && !attempt->challenge.empty()) {
     verify(*attempt, *value);
   } else {
-    break_off(*attempt, std::string(message.name) + " is out of order");
+    abort_attempt(*attempt, std::string(message.name) + " is out of order");
   }
   return true;
 }
@@ -131,7 +131,7 @@ void CramAuthenticator::begin(const Messenger::Incoming& message) {
   const auto own = std::count_if(attempts_.begin(), attempts_.end(), [&](const auto& other) {
     return other.second->peer_ip == message.peer_ip;
   });
-  if (attempts_.size() >= kAttemptsMax || std::cmp_greater_equal(own, kAttemptsOfComputerMax)) {
+  if (attempts_.size() >= kAttemptsMax || std::cmp_greater_equal(own, kAttemptsPerIpMax)) {
     return messenger_.drop(message, "too many schedulers are authenticating");
   }
   Attempt& attempt = *(attempts_[message.from] = std::make_unique<Attempt>(
@@ -140,8 +140,8 @@ void CramAuthenticator::begin(const Messenger::Incoming& message) {
                                    .master = message.to,
                                    .peer_ip = message.peer_ip,
                                    .ends_at = reactor_.clock().now() + timeout_}));
-  attempt.link = messenger_.link_to_stranger(
-      message.to, message.from, [this, &attempt](const std::string& why) {
+  attempt.link =
+      messenger_.link_untrusted(message.to, message.from, [this, &attempt](const std::string& why) {
         if (!attempt.last)
           log_failure(attempt, "no connection to " + attempt.client.str() + ": " + why);
         end(attempt);
@@ -151,7 +151,7 @@ void CramAuthenticator::begin(const Messenger::Incoming& message) {
 }
 
 void CramAuthenticator::challenge(Attempt& attempt, const std::string& mechanism) {
-  if (mechanism != kCramMechanism) return break_off(attempt, "the only mechanism is CRAM-MD5");
+  if (mechanism != kCramMechanism) return abort_attempt(attempt, "the only mechanism is CRAM-MD5");
   attempt.challenge = "<" + new_secret() + "." + std::to_string(std::time(nullptr)) + "@meseta>";
   attempt.link->send(api::v0::authentication(CramStep::Step, attempt.challenge));
 }
@@ -177,7 +177,7 @@ void CramAuthenticator::verify(Attempt& attempt, const std::string& response) {
   if (before != proofs_.end() && connected_(attempt.scheduler) &&
       (before->second.principal != attempt.principal ||
        before->second.peer_ip != attempt.peer_ip)) {
-    return break_off(attempt, "another framework is connected at " + attempt.scheduler.str());
+    return abort_attempt(attempt, "another framework is connected at " + attempt.scheduler.str());
   }
   make_room();
   proofs_[attempt.scheduler] = {.principal = attempt.principal,
@@ -204,7 +204,7 @@ void CramAuthenticator::fail(Attempt& attempt, const std::string& why) {
 
 // Ends the attempt with a protocol error. The error is sent after a delay, because libmesos retries
 // immediately when it receives one.
-void CramAuthenticator::break_off(Attempt& attempt, const std::string& why) {
+void CramAuthenticator::abort_attempt(Attempt& attempt, const std::string& why) {
   log_failure(attempt, why);
   end_soon(attempt, api::v0::authentication(CramStep::Error, why));
 }

@@ -35,7 +35,7 @@ class CramAuthenticator {
   // The maximum number of authentication attempts in progress, in total and from one IP address.
   // Further attempts are dropped, and their drivers retry them.
   static constexpr std::size_t kAttemptsMax = 512;
-  static constexpr std::size_t kAttemptsOfComputerMax = 64;
+  static constexpr std::size_t kAttemptsPerIpMax = 64;
   // The maximum size of a registration message that is kept while it waits for an authentication
   // attempt to end.
   static constexpr std::size_t kWaitingBytesMax = 64U << 10U;
@@ -84,7 +84,7 @@ class CramAuthenticator {
   void challenge(Attempt& attempt, const std::string& mechanism);
   void verify(Attempt& attempt, const std::string& response);
   void fail(Attempt& attempt, const std::string& why);
-  void break_off(Attempt& attempt, const std::string& why);
+  void abort_attempt(Attempt& attempt, const std::string& why);
   void end_soon(Attempt& attempt, api::v0::Message last);
   void end(const Attempt& attempt);
   void sweep();

@@ -20,21 +20,21 @@ DriverSession::DriverSession(Options options, const Messenger::Incoming& message
               .body = {},
               .peer_ip = message.peer_ip,
               .local = message.local,
-              .oldest = message.oldest},
+              .legacy_format = message.legacy_format},
       form_{.master = message.to.str(),
             .agent = options_.agent_pid,
             .classic = message.name != api::v0::kCallName,
-            .reregisters = options_.again},
-      asked_(std::get<Subscribe>(call.content).framework),
-      heard_(call.framework.valid()) {
+            .reregisters = options_.is_reregistration},
+      requested_id_(std::get<Subscribe>(call.content).framework),
+      knows_id_(call.framework.valid()) {
   open_link(call.framework.valid());
-  if (tap() != nullptr) tap()->opened(*this, true);
+  if (tap() != nullptr) tap()->on_opened(*this, true);
   subscribe(std::move(call));
 }
 
 void DriverSession::open_link(bool for_id) {
   link_ = options_.messenger.link(origin_.to, origin_.from,
-                                  [this](const std::string& /*why*/) { broken(); });
+                                  [this](const std::string& /*why*/) { on_link_broken(); });
   linked_at_ = options_.gate.options().reactor.clock().now();
   linked_for_id_ = for_id;
 }
@@ -60,7 +60,7 @@ Result<api::SchedulerCall> DriverSession::admit(const SchedulerGate& gate, const
 }
 
 void DriverSession::handle(const Messenger::Incoming& message, DriverCall call) {
-  heard_ = heard_ || call.framework.valid();
+  knows_id_ = knows_id_ || call.framework.valid();
   if (!awaited_ && held_.empty()) {
     if (auto done = serve(call); !done) options_.messenger.drop(message, done.error().message);
     return;
@@ -139,7 +139,7 @@ void DriverSession::subscribe_again(const DriverCall& call) {
 }
 
 void DriverSession::write(const Body& message) {
-  if (message.is<Subscribed>()) return answered(message);
+  if (message.is<Subscribed>()) return on_answer(message);
   refused_ = refused_ || message.is<FrameworkError>();
   // The v0 protocol has no operation updates, so acknowledge this one here. It belongs to an
   // earlier scheduler of the framework that used the v1 API.
@@ -154,13 +154,13 @@ void DriverSession::write(const Body& message) {
   }
 }
 
-void DriverSession::answered(const Body& message) {
+void DriverSession::on_answer(const Body& message) {
   const std::optional<Awaited> call = std::exchange(awaited_, std::nullopt);
   if (!call) return;
   set_info(call->info, call->format);
   const bool capable =
       call->format.supports_killing || call->format.multi_role || info().partition_aware;
-  form_.release = capable ? api::v0::Release::From028 : api::v0::release_of(origin_.oldest);
+  form_.release = capable ? api::v0::Release::From028 : api::v0::release_of(origin_.legacy_format);
   if (!call->is_update) {
     if (copies(message) > 0) {
       link_->send(api::v0::write_driver_messages(message, subscriber(), form_).front());
@@ -187,7 +187,7 @@ void DriverSession::serve_next_held() {
   options_.messenger.drop(message, done.error().message);
 }
 
-void DriverSession::broken() {
+void DriverSession::on_link_broken() {
   // Serve the held calls first. They may include a teardown that the driver sent just before its
   // process ended.
   while (!held_.empty()) serve_next_held();

@@ -43,7 +43,7 @@ class DriverSession final : public SchedulerGate::Session,
     std::optional<std::string> principal;
     // If true, the registration is answered with FrameworkReregistered instead of
     // FrameworkRegistered.
-    bool again = false;
+    bool is_reregistration = false;
     std::string agent_pid;  // The agent pid that all offers to this driver name.
     std::function<void(const DriverSession&)> registered;
     // Called when the session has ended. The callback may release its reference to the session.
@@ -74,10 +74,12 @@ class DriverSession final : public SchedulerGate::Session,
   [[nodiscard]] const std::optional<std::string>& principal() const { return options_.principal; }
   // Returns the id of the framework that the driver has registered or is registering. The id is
   // invalid while a new framework waits for the master to assign one.
-  [[nodiscard]] FrameworkId claimed() const { return framework().valid() ? framework() : asked_; }
+  [[nodiscard]] FrameworkId claimed_id() const {
+    return framework().valid() ? framework() : requested_id_;
+  }
   // Returns true if the driver has sent a message with its framework id, which proves that it knows
   // the id.
-  [[nodiscard]] bool heard() const { return heard_; }
+  [[nodiscard]] bool knows_id() const { return knows_id_; }
   // Returns true if the driver has asked to tear down its framework.
   [[nodiscard]] bool leaving() const { return leaving_; }
 
@@ -105,9 +107,9 @@ class DriverSession final : public SchedulerGate::Session,
   void open_link(bool for_id);
   void subscribe(api::SchedulerCall call);
   void subscribe_again(const api::v0::DriverCall& call);
-  void answered(const Body& message);
+  void on_answer(const Body& message);
   void serve_next_held();
-  void broken();
+  void on_link_broken();
   void finish(End how);
 
   Options options_;
@@ -116,7 +118,7 @@ class DriverSession final : public SchedulerGate::Session,
   Time linked_at_;
   bool linked_for_id_ = false;
   api::v0::DriverForm form_;
-  FrameworkId asked_;
+  FrameworkId requested_id_;
   std::optional<Awaited> awaited_;
   // The FrameworkRegistered message. It is sent again if the driver repeats its registration
   // without a framework id.
@@ -124,7 +126,7 @@ class DriverSession final : public SchedulerGate::Session,
   std::deque<Held> held_;
   std::size_t held_bytes_ = 0;
   bool deactivated_ = false;
-  bool heard_ = false;
+  bool knows_id_ = false;
   bool leaving_ = false;
   bool refused_ = false;
 };

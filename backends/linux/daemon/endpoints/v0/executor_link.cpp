@@ -21,7 +21,7 @@ ExecutorLink::ExecutorLink(const Host& host, Messenger& messenger, EventLog& log
       identity_(std::move(identity)) {}
 
 void ExecutorLink::receive(const Messenger::Incoming& incoming, api::v0::FromExecutor message) {
-  incoming_ = messenger_.keep(incoming);
+  incoming_ = messenger_.keep_open(incoming);
   connection_ = incoming.connection;
   if (!message.refusal.empty()) messenger_.drop(incoming, message.refusal);
   auto* const call = std::get_if<SubscribeExecutor>(&message.call.content);
@@ -36,8 +36,8 @@ void ExecutorLink::receive(const Messenger::Incoming& incoming, api::v0::FromExe
     return;
   }
   broken_at_.reset();
-  remind_at_ = {};
-  writer_.emplace(identity_.ids, api::v0::release_of(incoming.oldest),
+  next_reconnect_at_ = {};
+  writer_.emplace(identity_.ids, api::v0::release_of(incoming.legacy_format),
                   message.kind == api::v0::FromExecutor::Kind::Reregister);
   list_held_tasks(call->tasks);
   subscribe(std::move(*call));
@@ -56,9 +56,9 @@ void ExecutorLink::list_held_tasks(std::vector<Text>& known) {
   }
 }
 
-void ExecutorLink::remind() {
-  if (!reconnecting_ || clock_.now() < remind_at_) return;
-  remind_at_ = clock_.now() + kReconnectInterval;
+void ExecutorLink::request_reconnect() {
+  if (!reconnecting_ || clock_.now() < next_reconnect_at_) return;
+  next_reconnect_at_ = clock_.now() + kReconnectInterval;
   transmit(api::v0::reconnect_executor(identity_.ids));
 }
 

@@ -43,7 +43,7 @@ class ExecutorLink final : public RemoteExecutor {
   // executor's pid and ids.
   void receive(const Messenger::Incoming& incoming, api::v0::FromExecutor message);
   // Sends ReconnectExecutor if the executor is reconnecting, at most once every two seconds.
-  void remind();
+  void request_reconnect();
   // Returns true if messages from the executor may still be unread. Call it after the executor's
   // container has ended. It returns false once the executor's connection has closed, and at the
   // latest one second after the first call.
@@ -88,7 +88,7 @@ class ExecutorLink final : public RemoteExecutor {
   bool reconnecting_ = true;
   bool replaced_ = false;
   std::optional<Time> broken_at_;
-  Time remind_at_;
+  Time next_reconnect_at_;
   std::vector<Held> held_;
   // The total size of the held messages. It stays above kHeldBytesMax after a message has been
   // dropped, so that later messages are dropped too.

@@ -10,7 +10,7 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kTendInterval = milliseconds(250);
+constexpr Duration kLinkCheckInterval = milliseconds(250);
 constexpr Duration kDeferredEndInterval = milliseconds(10);
 
 bool container_has(const api::ContainerFacts& container, std::uint32_t ip) {
@@ -44,7 +44,7 @@ ExecutorReceiver::ExecutorReceiver(const RemoteExecutor::Host& host, const Agent
     return node == host_.agent && defer(end);
   };
   host_.launcher.add_listener({.started = nullptr, .ended = ended});
-  tend_later();
+  schedule_maintenance();
 }
 
 void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
@@ -57,14 +57,14 @@ void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
   if (!message) return messenger_.drop(incoming, message.error().message);
   const api::v0::ExecutorIds& ids = message->ids;
   if (options_.tokens_required) {
-    return turn_away(incoming,
-                     "--authenticate-http-executors requires a token, and the v0 protocol has "
-                     "none; use Meseta's libmesos, or the v1 API");
+    return reject(incoming,
+                  "--authenticate-http-executors requires a token, and the v0 protocol has "
+                  "none; use Meseta's libmesos, or the v1 API");
   }
   if (message->kind == api::v0::FromExecutor::Kind::Register)
-    return enroll(incoming, *std::move(message));
+    return handle_registration(incoming, *std::move(message));
   if (link == links_.end() || ids.framework != sender.framework || ids.executor != sender.executor)
-    return turn_away(incoming, "this executor has not registered with this pid");
+    return reject(incoming, "this executor has not registered with this pid");
   // Check the sender's address only on a new connection. A container that has ended has no address,
   // so the check would reject the executor's last messages.
   if (!link->second->has_connection_of(incoming)) {
@@ -74,18 +74,19 @@ void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
   link->second->receive(incoming, *std::move(message));
 }
 
-void ExecutorReceiver::enroll(const Messenger::Incoming& incoming, api::v0::FromExecutor message) {
-  const auto executor = awaited(message.ids);
-  if (!executor) return turn_away(incoming, executor.error().message);
+void ExecutorReceiver::handle_registration(const Messenger::Incoming& incoming,
+                                           api::v0::FromExecutor message) {
+  const auto executor = find_expected(message.ids);
+  if (!executor) return reject(incoming, executor.error().message);
   if (const auto near = check_origin(incoming, message.ids); !near) {
     if (early_.size() >= kEarlyMax ||
         host_.launcher.find_started(host_.agent, executor_process(message.ids)))
-      return turn_away(incoming, near.error().message);
-    Early early{incoming, std::move(message)};
+      return reject(incoming, near.error().message);
+    EarlyRegistration early{incoming, std::move(message)};
     early.incoming.name = "mesos.internal.RegisterExecutorMessage";
     early.incoming.body = {};
     early_.insert_or_assign(incoming.from, std::move(early));
-    return tend_later();
+    return schedule_maintenance();
   }
   ExecutorLink& link = add(**executor, incoming.from, incoming.to);
   if ((*executor)->checkpoint) {
@@ -99,7 +100,7 @@ void ExecutorReceiver::enroll(const Messenger::Incoming& incoming, api::v0::From
   link.receive(incoming, std::move(message));
 }
 
-void ExecutorReceiver::turn_away(const Messenger::Incoming& incoming, const std::string& why) {
+void ExecutorReceiver::reject(const Messenger::Incoming& incoming, const std::string& why) {
   messenger_.drop(incoming, why);
   // With --v0-networks, another machine can send messages under the pid of a real executor. Do not
   // send ShutdownExecutor in that case, because it would stop the real executor.
@@ -117,7 +118,8 @@ const CustomExecutor* ExecutorReceiver::find(const api::v0::ExecutorIds& ids) co
   return executor == all.end() ? nullptr : &*executor;
 }
 
-Result<const CustomExecutor*> ExecutorReceiver::awaited(const api::v0::ExecutorIds& ids) const {
+Result<const CustomExecutor*> ExecutorReceiver::find_expected(
+    const api::v0::ExecutorIds& ids) const {
   const std::string container = host_.launcher.container_of(
       host_.agent, api::framework_id(ids.framework), Text(ids.executor));
   const CustomExecutor* const executor = find(ids);
@@ -147,7 +149,7 @@ Result<void> ExecutorReceiver::check_origin(const Messenger::Incoming& incoming,
 ExecutorLink& ExecutorReceiver::add(const CustomExecutor& executor, const Pid& pid,
                                     const Pid& own) {
   std::unique_ptr<ExecutorLink>& link = links_[pid];
-  if (link) give_up(*link, "another executor has its pid now");
+  if (link) abandon(*link, "another executor has its pid now");
   const Text& name = executor.info->name;
   link = std::make_unique<ExecutorLink>(
       host_, messenger_, log_,
@@ -157,7 +159,7 @@ ExecutorLink& ExecutorReceiver::add(const CustomExecutor& executor, const Pid& p
           .container = host_.launcher.container_of(host_.agent, executor.framework, name),
           .pid = pid,
           .agent = own});
-  tend_later();
+  schedule_maintenance();
   return *link;
 }
 
@@ -188,9 +190,9 @@ void ExecutorReceiver::recover() {
 // before it has read the executor's last updates.
 bool ExecutorReceiver::defer(const TaskEnded& ended) {
   const bool unread = std::any_of(links_.begin(), links_.end(), [&](const auto& one) {
-    const ExecutorLink::Identity& its = one.second->identity();
-    return its.framework == ended.framework && process_name(Text(its.ids.executor)) == ended.task &&
-           one.second->drain();
+    const ExecutorLink::Identity& identity = one.second->identity();
+    return identity.framework == ended.framework &&
+           process_name(Text(identity.ids.executor)) == ended.task && one.second->drain();
   });
   if (!unread) return false;
   host_.reactor.after(kDeferredEndInterval, [this, ended] {
@@ -201,37 +203,38 @@ bool ExecutorReceiver::defer(const TaskEnded& ended) {
   return true;
 }
 
-void ExecutorReceiver::tend_later() {
-  if (!std::exchange(tending_, true)) host_.reactor.after(kTendInterval, [this] { tend(); });
+void ExecutorReceiver::schedule_maintenance() {
+  if (!std::exchange(maintenance_scheduled_, true))
+    host_.reactor.after(kLinkCheckInterval, [this] { maintain_links(); });
 }
 
 // Runs periodically. It retries early registrations, reminds executors to reconnect, and removes
 // the links that are overdue or not needed. Polling is necessary because a container can end
 // without breaking its link, if its network is removed first.
-void ExecutorReceiver::tend() {
-  tending_ = false;
+void ExecutorReceiver::maintain_links() {
+  maintenance_scheduled_ = false;
   recover();
   for (auto& [pid, early] : std::exchange(early_, {}))
-    enroll(early.incoming, std::move(early.message));
+    handle_registration(early.incoming, std::move(early.message));
   for (auto next = links_.begin(); next != links_.end();) {
     ExecutorLink& link = *next->second;
     const bool needed = is_needed(link);
     if (needed ? !is_overdue(link) : link.drain()) {
-      if (needed) link.remind();
+      if (needed) link.request_reconnect();
       ++next;
     } else {
-      give_up(link, "it did not reregister within --executor-reregistration-timeout");
+      abandon(link, "it did not reregister within --executor-reregistration-timeout");
       next = links_.erase(next);
     }
   }
-  if (!recovered_ || !links_.empty()) tend_later();
+  if (!recovered_ || !links_.empty()) schedule_maintenance();
 }
 
 bool ExecutorReceiver::is_needed(const ExecutorLink& link) const {
-  const ExecutorLink::Identity& its = link.identity();
-  return !link.replaced() && !its.container.empty() &&
-         host_.launcher.container_of(host_.agent, its.framework, Text(its.ids.executor)) ==
-             its.container;
+  const ExecutorLink::Identity& identity = link.identity();
+  return !link.replaced() && !identity.container.empty() &&
+         host_.launcher.container_of(host_.agent, identity.framework,
+                                     Text(identity.ids.executor)) == identity.container;
 }
 
 // Returns true if the executor has failed to reregister in time after its link broke. An executor
@@ -247,7 +250,7 @@ bool ExecutorReceiver::is_overdue(const ExecutorLink& link) const {
 
 // Ends the executor's session, and kills the executor if it is still running. Otherwise the tasks
 // of an unreachable executor could never be killed.
-void ExecutorReceiver::give_up(ExecutorLink& link, const std::string& why) {
+void ExecutorReceiver::abandon(ExecutorLink& link, const std::string& why) {
   link.end_session();
   if (!is_needed(link)) return;
   const api::v0::ExecutorIds& ids = link.identity().ids;

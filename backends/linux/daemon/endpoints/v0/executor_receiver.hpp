@@ -40,16 +40,16 @@ class ExecutorReceiver {
  private:
   // A registration that has to wait, because it comes from a container whose IP address the
   // launcher does not know yet.
-  struct Early {
+  struct EarlyRegistration {
     Messenger::Incoming incoming;  // The received message, with its body cleared.
     api::v0::FromExecutor message;
   };
 
   void receive(const Messenger::Incoming& incoming);
-  void enroll(const Messenger::Incoming& incoming, api::v0::FromExecutor message);
-  void turn_away(const Messenger::Incoming& incoming, const std::string& why);
+  void handle_registration(const Messenger::Incoming& incoming, api::v0::FromExecutor message);
+  void reject(const Messenger::Incoming& incoming, const std::string& why);
   [[nodiscard]] const CustomExecutor* find(const api::v0::ExecutorIds& ids) const;
-  [[nodiscard]] Result<const CustomExecutor*> awaited(const api::v0::ExecutorIds& ids) const;
+  [[nodiscard]] Result<const CustomExecutor*> find_expected(const api::v0::ExecutorIds& ids) const;
   [[nodiscard]] Result<void> check_origin(const Messenger::Incoming& incoming,
                                           const api::v0::ExecutorIds& ids) const;
   ExecutorLink& add(const CustomExecutor& executor, const Pid& pid, const Pid& own);
@@ -60,12 +60,12 @@ class ExecutorReceiver {
   // agent later.
   [[nodiscard]] bool defer(const TaskEnded& ended);
 
-  void tend_later();
-  void tend();
+  void schedule_maintenance();
+  void maintain_links();
   void recover();
   [[nodiscard]] bool is_needed(const ExecutorLink& link) const;
   [[nodiscard]] bool is_overdue(const ExecutorLink& link) const;
-  void give_up(ExecutorLink& link, const std::string& why);
+  void abandon(ExecutorLink& link, const std::string& why);
 
   RemoteExecutor::Host host_;
   const Agent& agent_;
@@ -73,9 +73,9 @@ class ExecutorReceiver {
   EventLog& log_;
   Options options_;
   std::map<Pid, std::unique_ptr<ExecutorLink>> links_;
-  std::map<Pid, Early> early_;
+  std::map<Pid, EarlyRegistration> early_;
   bool recovered_ = false;
-  bool tending_ = false;
+  bool maintenance_scheduled_ = false;
 };
 
 }  // namespace meseta

@@ -34,9 +34,9 @@ V0Schedulers::V0Schedulers(Options options)
   if (own != "master") options_.messenger.receive_at(own, receive);
 }
 
-void V0Schedulers::begin() { elected_at_ = now(); }
+void V0Schedulers::become_leader() { elected_at_ = now(); }
 
-void V0Schedulers::end() {
+void V0Schedulers::step_down() {
   for (const auto& [pid, driver] : drivers_) driver->end();
   drivers_.clear();
   owners_.clear();
@@ -54,7 +54,7 @@ void V0Schedulers::handle(const Incoming& message) {
   }
   SchedulerTap* const tap = options_.gate.options().tap;
   if (!options_.leads()) {
-    if (tap != nullptr) tap->note_dropped(message.name, message.body);
+    if (tap != nullptr) tap->report_dropped(message.name, message.body);
     return messenger.drop(message, "this master is not the leader");
   }
   auto call = api::v0::translate_call(message.name, message.body);
@@ -70,16 +70,16 @@ void V0Schedulers::handle(const Incoming& message) {
     // its offers.
     send_error(message, not_authenticated(message.from));
     driver->end();
-    return ended(*driver, DriverSession::End::Refused);
+    return on_ended(*driver, DriverSession::End::Refused);
   }
   if (call->kind == DriverCallKind::Subscribe) {
     return authenticator_.after_attempt(
         message, [this](const Incoming& same) { handle_registration(same); });
   }
   if (!call->framework.valid()) return messenger.drop(message, "framework_id: missing");
-  if (driver == nullptr || driver->claimed() != call->framework) {
-    if (tap != nullptr) tap->note_dropped(message.name, message.body);
-    return handle_stranger(message, *call);
+  if (driver == nullptr || driver->claimed_id() != call->framework) {
+    if (tap != nullptr) tap->report_dropped(message.name, message.body);
+    return handle_unregistered(message, *call);
   }
   messenger.trust(message);
   driver->handle(message, *std::move(call));
@@ -94,7 +94,7 @@ void V0Schedulers::handle_registration(const Incoming& message) {
   }
   if (const auto found = drivers_.find(message.from); found != drivers_.end()) {
     DriverSession& driver = *found->second;
-    const bool same = !call->framework.valid() || call->framework == driver.claimed();
+    const bool same = !call->framework.valid() || call->framework == driver.claimed_id();
     if (same && message.to == driver.origin().to && principal == driver.principal()) {
       return driver.handle(message, *std::move(call));
     }
@@ -126,20 +126,21 @@ void V0Schedulers::open_session(const Incoming& message, const api::v0::DriverCa
     return options_.messenger.drop(message, "too many schedulers; see --v0-connections-max");
   }
   auto& subscribe = std::get<Subscribe>(read->content);
-  if (!call.framework.valid()) subscribe.framework = unanswered(message.from, *subscribe.info);
-  DriverSession::Options options{.gate = options_.gate,
-                                 .messenger = options_.messenger,
-                                 .all_held_bytes = held_bytes_,
-                                 .principal = principal,
-                                 .again = !call.force && owner_of(call.framework) != nullptr,
-                                 .agent_pid = agent_pid(message),
-                                 .registered = std::bind_front(&V0Schedulers::registered, this),
-                                 .ended = std::bind_front(&V0Schedulers::ended, this)};
+  if (!call.framework.valid()) subscribe.framework = find_unanswered(message.from, *subscribe.info);
+  DriverSession::Options options{
+      .gate = options_.gate,
+      .messenger = options_.messenger,
+      .all_held_bytes = held_bytes_,
+      .principal = principal,
+      .is_reregistration = !call.force && owner_of(call.framework) != nullptr,
+      .agent_pid = agent_pid(message),
+      .registered = std::bind_front(&V0Schedulers::on_registered, this),
+      .ended = std::bind_front(&V0Schedulers::on_ended, this)};
   drivers_[message.from] =
       std::make_shared<DriverSession>(std::move(options), message, *std::move(read));
 }
 
-void V0Schedulers::handle_stranger(const Incoming& message, const api::v0::DriverCall& call) {
+void V0Schedulers::handle_unregistered(const Incoming& message, const api::v0::DriverCall& call) {
   const auto drop = [&](const char* why) { options_.messenger.drop(message, why); };
   // A driver sends Deactivate after each error, so do not answer it with another error.
   if (call.kind == DriverCallKind::Deactivate) return drop("the sender is not registered");
@@ -167,7 +168,7 @@ void V0Schedulers::handle_stranger(const Incoming& message, const api::v0::Drive
   send_error(message, kDriverDisconnected);
 }
 
-void V0Schedulers::registered(const DriverSession& driver) {
+void V0Schedulers::on_registered(const DriverSession& driver) {
   if (owners_.size() > 2 * owners_swept_) {
     std::erase_if(owners_,
                   [&](const auto& one) { return options_.gate.find(one.first) == nullptr; });
@@ -179,7 +180,7 @@ void V0Schedulers::registered(const DriverSession& driver) {
                                  .broken_at = {}};
 }
 
-void V0Schedulers::ended(DriverSession& driver, DriverSession::End how) {
+void V0Schedulers::on_ended(DriverSession& driver, DriverSession::End how) {
   using End = DriverSession::End;
   const Pid pid = driver.origin().from;
   const auto owner = owners_.find(driver.framework());
@@ -189,14 +190,14 @@ void V0Schedulers::ended(DriverSession& driver, DriverSession::End how) {
     // would then not replace this entry.
     if (known != nullptr && failed_over(*known, pid)) owner->second.pid = {};
     if (how == End::Broken) owner->second.broken_at = now();
-    owner->second.knows_id = driver.heard();
+    owner->second.knows_id = driver.knows_id();
   }
   if (options_.leads() && !driver.leaving()) {
     if (how == End::Broken) {
       options_.messenger.send(driver.origin().to, pid,
                               api::v0::framework_error(kDriverDisconnected));
     } else if (how == End::Closed &&
-               options_.gate.options().master.registry().removed(driver.claimed())) {
+               options_.gate.options().master.registry().removed(driver.claimed_id())) {
       driver.send_error(master::kFrameworkWasRemoved);
     }
   }
@@ -222,7 +223,7 @@ bool V0Schedulers::failed_over(const FrameworkRecord& framework, const Pid& pid)
 
 bool V0Schedulers::has_session(FrameworkId framework) const {
   return std::any_of(drivers_.begin(), drivers_.end(),
-                     [&](const auto& one) { return one.second->claimed() == framework; });
+                     [&](const auto& one) { return one.second->claimed_id() == framework; });
 }
 
 // Returns the agent pid to put into this driver's offers. It is normally the master's pid, so that
@@ -231,7 +232,7 @@ bool V0Schedulers::has_session(FrameworkId framework) const {
 // causes a warning in the driver's log.
 std::string V0Schedulers::agent_pid(const Incoming& registration) const {
   // The driver pesos fails on an empty pid.
-  const bool is_pesos = registration.http_1_0 && !registration.oldest;
+  const bool is_pesos = registration.http_1_0 && !registration.legacy_format;
   Pid master = registration.to;
   // Use the generic name `master`, to which every future leader at this address also answers.
   master.id = "master";
@@ -240,7 +241,7 @@ std::string V0Schedulers::agent_pid(const Incoming& registration) const {
 
 // Reusing the framework matters when the master cannot reach the driver. Each repeated registration
 // would otherwise leave another framework behind.
-FrameworkId V0Schedulers::unanswered(const Pid& pid, const FrameworkInfo& info) const {
+FrameworkId V0Schedulers::find_unanswered(const Pid& pid, const FrameworkInfo& info) const {
   for (const auto& [id, owner] : owners_) {
     if (owner.knows_id || owner.pid != pid) continue;
     const FrameworkRecord* const known = options_.gate.find(id);

@@ -45,10 +45,10 @@ class V0Schedulers {
 
   explicit V0Schedulers(Options options);
 
-  // Call begin() when this master becomes the leader, and end() when it stops leading. end() closes
-  // all sessions.
-  void begin();
-  void end();
+  // Call become_leader() when this master becomes the leader, and step_down() when it stops
+  // leading. step_down() closes all sessions.
+  void become_leader();
+  void step_down();
 
   // Returns the number of authentication attempts so far, whether they succeeded or failed.
   [[nodiscard]] std::uint64_t authentications() const { return authentications_; }
@@ -68,9 +68,9 @@ class V0Schedulers {
   void handle(const Incoming& message);
   void handle_registration(const Incoming& message);
   void open_session(const Incoming& message, const api::v0::DriverCall& call);
-  void handle_stranger(const Incoming& message, const api::v0::DriverCall& call);
-  void registered(const DriverSession& driver);
-  void ended(DriverSession& driver, DriverSession::End how);
+  void handle_unregistered(const Incoming& message, const api::v0::DriverCall& call);
+  void on_registered(const DriverSession& driver);
+  void on_ended(DriverSession& driver, DriverSession::End how);
   void send_error(const Incoming& message, const std::string& text) const;
 
   // Returns the driver that most recently registered the framework, or null if no driver has
@@ -82,7 +82,7 @@ class V0Schedulers {
   // Returns the id of the framework that an identical earlier registration from `pid` created, if
   // the driver may never have received the answer. Returns an invalid id if there is no such
   // framework.
-  [[nodiscard]] FrameworkId unanswered(const Pid& pid, const FrameworkInfo& info) const;
+  [[nodiscard]] FrameworkId find_unanswered(const Pid& pid, const FrameworkInfo& info) const;
   [[nodiscard]] std::string agent_pid(const Incoming& registration) const;
   [[nodiscard]] Time now() const { return options_.gate.options().reactor.clock().now(); }
 

@@ -42,7 +42,7 @@ class FolderElectionTest : public testing::Test {
                     return candidate.tenure;
                   },
                   .deposed = [&candidate] { candidate.leads = false; },
-                  .leader_is = [&candidate](const auto& leader) { candidate.leader = leader; },
+                  .leader_changed = [&candidate](const auto& leader) { candidate.leader = leader; },
                   .prepare =
                       [&candidate](const Election::Mandate& mandate) {
                         candidate.replaced = mandate.replaced;
@@ -125,17 +125,17 @@ TEST_F(FolderElectionTest, AMasterThatHasLostTheLockIsDeposed) {
 
 TEST_F(FolderElectionTest, ALeaderThatHangsIsReplacedWhenItsLeaseHasEnded) {
   run(a_, "a:1", true, hanging_);
-  EXPECT_TRUE(a_.election->holds());
+  EXPECT_TRUE(a_.election->has_valid_lease());
   run(b_, "b:1");
   wait_until(b_.leads, seconds(30));
-  EXPECT_FALSE(a_.election->holds());
+  EXPECT_FALSE(a_.election->has_valid_lease());
   EXPECT_EQ(b_.replaced, 1U);
 
   hanging_.run_for(seconds(2));  // It goes on, and notices.
   EXPECT_FALSE(a_.leads);
   EXPECT_TRUE(b_.leads);
   reactor_.run_for(kTimeout + kTimeout);
-  EXPECT_TRUE(b_.election->holds()) << "a lease is renewed";
+  EXPECT_TRUE(b_.election->has_valid_lease()) << "a lease is renewed";
 
   b_.election->resign();
   const Time end = reactor_.clock().now() + kTakeoverMax;
@@ -145,11 +145,11 @@ TEST_F(FolderElectionTest, ALeaderThatHangsIsReplacedWhenItsLeaseHasEnded) {
 }
 
 TEST_F(FolderElectionTest, WithoutALeaseALeaderIsNotReplaced) {
-  a_.tenure = Election::Tenure::UntilItEnds;
+  a_.tenure = Election::Tenure::UntilExit;
   run(a_, "a:1", true, hanging_);
   run(b_, "b:1");
   reactor_.run_for(kTakeoverMax);
-  EXPECT_TRUE(a_.election->holds());
+  EXPECT_TRUE(a_.election->has_valid_lease());
   EXPECT_FALSE(b_.leads);
 }
 

@@ -141,7 +141,7 @@ class ChangingCluster {
     };
     read_news();
     PresentTasks present(m_.master(), history);
-    while (present.note_some()) {
+    while (present.copy_batch()) {
       between();
       read_news();
     }

@@ -13,8 +13,8 @@ constexpr FrameworkId kOwner{1, 2};
 class TaskChangesTest : public testing::Test {
  protected:
   void note(const std::string& task, TaskState state, Time at) {
-    changes_.note(kAgent,
-                  {.framework = kOwner, .task = Text(task), .timestamp = at, .state = state});
+    changes_.record(kAgent,
+                    {.framework = kOwner, .task = Text(task), .timestamp = at, .state = state});
   }
   // What a master is told of these tasks, which have finished.
   [[nodiscard]] std::vector<std::vector<api::StateChange>> told(

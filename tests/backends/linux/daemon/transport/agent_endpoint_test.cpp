@@ -63,13 +63,13 @@ TEST_F(AgentEndpointTest, ForgetsOnlyProcessesThatAreNoAgents) {
   left->close();
 
   const std::size_t before = nodes().nodes();
-  for (std::size_t i = 0; i < 4 * AgentEndpoint::kOthersMax; ++i)
+  for (std::size_t i = 0; i < 4 * AgentEndpoint::kKnownProcessesMin; ++i)
     connect(std::to_string(i))->close();
   std::size_t others = 0;
   for (std::size_t i = before; i < nodes().nodes(); ++i) {
     if (nodes().alive({static_cast<std::uint32_t>(i)})) ++others;
   }
-  EXPECT_LT(others, 2 * AgentEndpoint::kOthersMax);
+  EXPECT_LT(others, 2 * AgentEndpoint::kKnownProcessesMin);
   EXPECT_TRUE(nodes().alive(there));
   EXPECT_TRUE(nodes().alive(admitted));
   stays->close();

@@ -20,11 +20,11 @@ std::string said(std::initializer_list<std::pair<OfferObstacle, std::uint32_t>> 
     summary.agents = agents;
     summary.classes.emplace_back().obstacle.kind = kind;
   }
-  const Explanation why = explain_obstacle(client, Time{});
+  const Explanation why = explain_wait_reason(client, Time{});
   return why.reason + ": " + why.text;
 }
 
-TEST(ObstacleWords, OtherFrameworksComeFirstByShareOrByChance) {
+TEST(WaitReasonText, OtherFrameworksComeFirstByShareOrByChance) {
   for (const OfferObstacle kind : {OfferObstacle::OthersFirst, OfferObstacle::RandomOrder}) {
     EXPECT_EQ(said({{kind, 2}}),
               "others_first: is waiting for its turn, as other frameworks may get offers first on "
@@ -32,20 +32,20 @@ TEST(ObstacleWords, OtherFrameworksComeFirstByShareOrByChance) {
   }
 }
 
-TEST(ObstacleWords, AnAgentThatCanBeOfferedOutweighsAllOthers) {
+TEST(WaitReasonText, AnAgentThatCanBeOfferedOutweighsAllOthers) {
   for (const OfferObstacle kind : {OfferObstacle::Waits, OfferObstacle::None}) {
     EXPECT_EQ(said({{OfferObstacle::NothingFree, 9}, {kind, 1}}),
               "none: can be offered 1 of 10 agents in the next allocation run");
   }
 }
 
-TEST(ObstacleWords, APartOfAnAgentIsOfferedOnceInAnInterval) {
+TEST(WaitReasonText, APartOfAnAgentIsOfferedOnceInAnInterval) {
   EXPECT_EQ(said({{OfferObstacle::RecentlyOffered, 1}}),
             "recently_offered: receives no offers because it has already had an offer in this "
             "allocation interval for the only agent");
 }
 
-TEST(ObstacleWords, ALimitThatTheReaderMayNotSeeIsNotNamed) {
+TEST(WaitReasonText, ALimitThatTheReaderMayNotSeeIsNotNamed) {
   EXPECT_EQ(said({{OfferObstacle::Limit, 1}}),
             "quota_limit: receives no offers because a quota limit withholds the free resources of "
             "the only agent");
