@@ -106,7 +106,7 @@ class Waits {
       computed_ = std::max(computed_, computed - thread_);
       wall_ = wall;
       thread_ = computed;
-      reactor.turn();
+      reactor.schedule_turn();
     });
   }
   void begin() {
@@ -132,9 +132,9 @@ class Waits {
 
 // The same response, made as a whole.
 HttpResponse in_one_go(HttpResponse response) {
-  if (!response.rest) return response;
+  if (!response.next_part) return response;
   response.shared_part = nullptr;
-  response.rest = [rest = response.rest](std::string& text) {
+  response.next_part = [rest = response.next_part](std::string& text) {
     while (rest(text) == HttpPart::More) continue;
     return HttpPart::Last;
   };
@@ -150,7 +150,7 @@ void measure(const Size& size) {
     exchange->answer(whole ? in_one_go(std::move(response)) : std::move(response));
   });
   const auto port = server.listen("127.0.0.1", 0);
-  const auto client = HttpClient::of("127.0.0.1:" + std::to_string(*port));
+  const auto client = HttpClient::create("127.0.0.1:" + std::to_string(*port));
   Waits waits(reactor);
   std::printf("%-34s %10s %9s %12s %12s\n", "", "bytes", "ms", "waited, ms", "computed, ms");
   for (const std::string_view page :

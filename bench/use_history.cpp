@@ -31,7 +31,7 @@ double resident_megabytes() {
   return static_cast<double>(pages * ::sysconf(_SC_PAGESIZE)) / 1e6;
 }
 
-HeardUse report_of(std::uint32_t agent, std::uint32_t services) {
+ReceivedUse report_of(std::uint32_t agent, std::uint32_t services) {
   UseReport report{{1, agent}};
   for (std::uint32_t i = agent * kInstancesOnEach; i < (agent + 1) * kInstancesOnEach; ++i) {
     report.containers.push_back(
@@ -43,7 +43,7 @@ HeardUse report_of(std::uint32_t agent, std::uint32_t services) {
 }
 
 void measure(std::uint32_t agents, std::uint32_t services, UseLedger& ledger) {
-  std::vector<HeardUse> reports;
+  std::vector<ReceivedUse> reports;
   for (std::uint32_t agent = 0; agent < agents; ++agent)
     reports.push_back(report_of(agent, services));
   const double before = resident_megabytes();
@@ -52,9 +52,9 @@ void measure(std::uint32_t agents, std::uint32_t services, UseLedger& ledger) {
   Time now;
   for (std::int64_t round = 0; round < rounds; ++round) {
     now = now + UseHistory::kStep;
-    for (HeardUse heard : reports) {
+    for (ReceivedUse heard : reports) {
       heard.at = now;
-      ledger.hear(std::move(heard));
+      ledger.add_report(std::move(heard));
     }
     ledger.advance(now);
   }

@@ -38,11 +38,11 @@ void FarFramework::subscribe() {
   codec_ = api::FrameworkCodec(codec_.framework());
   stream_ = std::make_unique<ApiStream>(ApiStream::Options());
   const auto open = [this](const HttpRequest& request) -> Result<ApiStream::Opened> {
-    auto events = masters_.listen(request);
+    auto events = masters_.subscribe(request);
     if (!events) std::this_thread::sleep_for(std::chrono::milliseconds(200));
     TRY(events);
     const auto leader =
-        HttpClient::of((*events)->address(), masters_.caller(), masters_.timeouts());
+        HttpClient::create((*events)->address(), masters_.caller(), masters_.timeouts());
     TRY(leader);
     return ApiStream::Opened{*std::move(events), *leader};
   };

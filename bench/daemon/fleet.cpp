@@ -212,7 +212,7 @@ void play_fleet(const FleetOptions& options) {
       });
     });
   }
-  const auto masters = HttpClient::of(options.masters, part.caller, {minutes(5), minutes(5)});
+  const auto masters = HttpClient::create(options.masters, part.caller, {minutes(5), minutes(5)});
   CHECK(masters.has_value());
   Fleet fleet(options, *masters, agents);
   for (std::string word = "registered"; std::cin; std::cin >> word) {

@@ -20,10 +20,11 @@ std::unique_ptr<RegistryStore> registry_at(const std::string& place) {
     return std::make_unique<FolderRegistry>(FolderRegistry::Options{.folder = place});
   }
   const auto store = parse_store_url(place).and_then([](const StoreUrl& url) {
-    return Coordinator::of({.url = url, .session_timeout = minutes(1)});
+    return Coordinator::create({.url = url, .session_timeout = minutes(1)});
   });
   CHECK(store.has_value());
-  return std::make_unique<RemoteRegistry>(*store, RemoteRegistry::Options{.patience = minutes(1)});
+  return std::make_unique<RemoteRegistry>(*store,
+                                          RemoteRegistry::Options{.retry_timeout = minutes(1)});
 }
 
 }  // namespace

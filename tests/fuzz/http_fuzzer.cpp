@@ -26,7 +26,7 @@ constexpr std::size_t kBodyMax = 256;
 void admit(HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided) {
   const std::string_view login = head.credentials("Basic");
   if (!login.empty() && !basic_credential(login)) return decided({.refusal = refused(401, "No")});
-  decided({.body = kBodyMax, .streamed = head.method == "PUT", .one_way = head.http_1_0});
+  decided({.body_bytes_max = kBodyMax, .streamed = head.method == "PUT", .one_way = head.http_1_0});
 }
 
 void receive_parts(const std::shared_ptr<HttpExchange>& exchange) {
@@ -40,7 +40,7 @@ void answer(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exc
   CHECK(request.body.size() <= kBodyMax);
   std::ignore = request.parameter("path");
   std::ignore = encoding_of(request);
-  std::ignore = accepted(request.header("Accept"));
+  std::ignore = accepted_encoding(request.header("Accept"));
   std::ignore = accepts_gzip(request.header("Accept-Encoding"));
   if (request.method == "PUT") return receive_parts(exchange);
   exchange->answer(
@@ -51,7 +51,7 @@ void answer(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exc
 
 void fuzz(std::string_view input) {
   static Reactor reactor;
-  const HttpServer::Limits limits{.header = kHeadMax};
+  const HttpServer::Limits limits{.header_bytes_max = kHeadMax};
   const HttpService service{answer, admit, limits, std::make_shared<SharedLimits>(limits)};
   std::array<int, 2> ends{};
   CHECK(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, ends.data()) == 0);

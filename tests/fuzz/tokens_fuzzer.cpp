@@ -30,7 +30,8 @@ std::string with_checksum(std::string_view bytes) {
 
 void fuzz(std::string_view input) {
   fuzz_token(input);
-  fuzz_token(std::string(accounts::Token::kPrefix) + accounts::to_word(with_checksum(input)));
+  fuzz_token(std::string(accounts::Token::kPrefix) +
+             accounts::encode_base64url(with_checksum(input)));
   static const accounts::TicketReader kReader{accounts::Authority::make("cluster").certificate, ""};
   CHECK(!kReader.read(input, 0));
   static_cast<void>(accounts::read_notice(std::string(input)));

@@ -16,9 +16,9 @@ TEST(ElectionHints, AReaderThatDoesNotPollHearsOfEachChange) {
   if (url == nullptr) GTEST_SKIP() << "needs STORE_URL";
   const StoreAccess access{.url = parse_store_url(url + ("/" + new_secret())).value(),
                            .session_timeout = minutes(5)};
-  const auto first = Coordinator::of(access).value();
-  const auto second = Coordinator::of(access).value();
-  ASSERT_TRUE(first->stand("first", {"{}", ""}));
+  const auto first = Coordinator::create(access).value();
+  const auto second = Coordinator::create(access).value();
+  ASSERT_TRUE(first->join_election("first", {"{}", ""}));
 
   std::mutex mutex;
   std::condition_variable bell;
@@ -28,7 +28,7 @@ TEST(ElectionHints, AReaderThatDoesNotPollHearsOfEachChange) {
     rung = true;
     bell.notify_all();
   };
-  const auto reader = Coordinator::of(access, ring).value();
+  const auto reader = Coordinator::create(access, ring).value();
   const auto hears_of = [&](std::size_t masters) {
     do {
       std::unique_lock lock(mutex);
@@ -38,9 +38,9 @@ TEST(ElectionHints, AReaderThatDoesNotPollHearsOfEachChange) {
     return true;
   };
   ASSERT_EQ(reader->master_infos().value().size(), 1U);
-  ASSERT_TRUE(second->stand("second", {"{}", ""}));
+  ASSERT_TRUE(second->join_election("second", {"{}", ""}));
   ASSERT_TRUE(hears_of(2));
-  first->leave();
+  first->leave_election();
   EXPECT_TRUE(hears_of(1));
 }
 

@@ -57,7 +57,7 @@ TEST_F(FolderStore, ALeaderThatHangsBeforeItsLastStepChangesNoFile) {
 
 TEST_F(FolderStore, NoWriteIsConfirmedOnceASuccessorMayHaveTakenACopy) {
   FolderRegistry hung(
-      {.folder = folder_.path(), .next_lock = folder_.path("next"), .log = {.alone = true}});
+      {.folder = folder_.path(), .next_lock = folder_.path("next"), .log = {.exclusive = true}});
   const Epoch epoch = hung.claim({}).value().identity.epoch;
   ASSERT_TRUE(hung.put(Changes{{"acls", "first"}, {"other", "first"}}));
   folder_.write("next", "");

@@ -21,11 +21,11 @@ class TappedClient final : public Coordinator {
   Outcome commit(const Change& change) override {
     return on_commit ? on_commit(change) : real->commit(change);
   }
-  Result<Duration> stand(const std::string& token, const std::string& info) override {
-    return real->stand(token, info);
+  Result<Duration> join_election(const std::string& token, const std::string& info) override {
+    return real->join_election(token, info);
   }
   Result<bool> renew(const std::string& report) override { return real->renew(report); }
-  void leave() override { real->leave(); }
+  void leave_election() override { real->leave_election(); }
   Result<std::vector<ElectionEntry>> election_entries() override {
     return real->election_entries();
   }
@@ -56,24 +56,24 @@ class RemoteStore : public StoreFixture {
 
 TEST_F(RemoteStore, ElectionEntriesHaveTheOrderOfTheirArrivalAndTheirReports) {
   const auto other = client();
-  ASSERT_TRUE(tap_->stand("z", "first"));
-  ASSERT_TRUE(other->stand("a", "second"));
+  ASSERT_TRUE(tap_->join_election("z", "first"));
+  ASSERT_TRUE(other->join_election("a", "second"));
   EXPECT_EQ(tap_->renew("well"), true);
   const auto election_entries = other->election_entries().value();
   ASSERT_EQ(election_entries.size(), 2U);
   EXPECT_EQ(
       election_entries[0].token + " " + election_entries[0].info + " " + election_entries[0].report,
       "z first well");
-  tap_->leave();
+  tap_->leave_election();
   EXPECT_EQ(tap_->renew(""), false);
-  ASSERT_TRUE(tap_->stand("y", "third"));
+  ASSERT_TRUE(tap_->join_election("y", "third"));
   EXPECT_EQ(other->master_infos(), (std::vector<std::string>{"second", "third"}));
 }
 
 TEST_F(RemoteStore, AMasterWithoutItsElectionEntryNeitherWritesNorClaims) {
-  ASSERT_TRUE(tap_->stand("mine", {}));
+  ASSERT_TRUE(tap_->join_election("mine", {}));
   const auto leader = claimed({.election_entry = "mine"});
-  tap_->leave();
+  tap_->leave_election();
   EXPECT_FALSE(leader->append(weight("a", 1), {}));
   EXPECT_FALSE(RemoteRegistry(tap_, {.election_entry = "mine"}).claim({}));
 }

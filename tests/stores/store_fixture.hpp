@@ -27,7 +27,7 @@ class StoreFixture : public testing::Test {
   }
 
   [[nodiscard]] std::shared_ptr<Coordinator> client() const {
-    return Coordinator::of(access_).value();
+    return Coordinator::create(access_).value();
   }
 
   // As another process would open it.

@@ -44,7 +44,7 @@ void AgentFront::serve(AgentPort::Exchange exchange, const HttpRequest& request)
       !started_.contains(options_.world.agent_node(agent))) {
     return options_.port.close(exchange);
   }
-  std::string_view path = accounts::route_of(request.path);
+  std::string_view path = accounts::canonical_path(request.path);
   if (options_.executors != nullptr) {
     if (path == "/api/v1/executor") return options_.executors->serve(agent, exchange, request);
     if (const auto message = MessageHead::of(request))

@@ -35,11 +35,11 @@ void AgentPort::start(KnownSites sites) {
 }
 
 HttpServer::Admission AgentPort::admit(HttpRequest& head) const {
-  if (head.path.find('%') != std::string::npos) head.path = accounts::plain_path(head.path);
+  if (head.path.find('%') != std::string::npos) head.path = accounts::decode_path(head.path);
   if (auto refusal = sites_.refusal(head)) return {.refusal = std::move(refusal)};
   head.from_known_page = sites_.knows_page(head);
-  if (accounts::route_of(head.path) == "/api/v1/executor") return {};
-  return {.body = accounts::kShortBodyMax};
+  if (accounts::canonical_path(head.path) == "/api/v1/executor") return {};
+  return {.body_bytes_max = accounts::kShortBodyMax};
 }
 
 void AgentPort::add(News news) {

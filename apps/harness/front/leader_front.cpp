@@ -199,7 +199,7 @@ void LeaderFront::handled(const Handled& what, std::span<const Want> wants) {
 // are never held back, because they do not go to the master and can end the pause.
 void LeaderFront::receive(HttpRequest& head,
                           const std::function<void(HttpServer::Admission)>& decided) {
-  if (!shared_.world.leader().paused || accounts::route_of(head.path) == kFaultsPath) {
+  if (!shared_.world.leader().paused || accounts::canonical_path(head.path) == kFaultsPath) {
     return decided(admit(head));
   }
   // Dropping the oldest request closes its connection.
@@ -214,7 +214,7 @@ void LeaderFront::follow_pause() {
 }
 
 HttpServer::Admission LeaderFront::admit(HttpRequest& head) {
-  if (head.path.find('%') != std::string::npos) head.path = accounts::plain_path(head.path);
+  if (head.path.find('%') != std::string::npos) head.path = accounts::decode_path(head.path);
   if (auto refusal = sites_.refusal(head)) return {.refusal = std::move(refusal)};
   if (const auto message = MessageHead::of(head)) return messenger_.admit(*message, head);
   head.from_known_page = sites_.knows_page(head);
@@ -233,7 +233,7 @@ void LeaderFront::serve(const HttpRequest& request, const std::shared_ptr<HttpEx
 }
 
 bool LeaderFront::answer(const HttpRequest& request, HttpExchange& exchange, bool as_leader) {
-  const std::string_view path = accounts::route_of(request.path);
+  const std::string_view path = accounts::canonical_path(request.path);
   std::optional<HttpResponse> response = unserved(path, request);
   if (path == kFaultsPath) {
     response = is_from_other_site(request)

@@ -14,7 +14,7 @@ Result<std::unique_ptr<MasterAnnouncer>> MasterAnnouncer::start(const StoreUrl& 
   std::unique_ptr<MasterAnnouncer> made(
       new MasterAnnouncer({.url = url, .protobuf_info = api::master_info_as_protobuf}));
   const auto begun = [&]() -> Result<void> {
-    const auto reader = Coordinator::of(made->access_);
+    const auto reader = Coordinator::create(made->access_);
     TRY(reader);
     const auto others = (*reader)->master_infos();
     TRY(others);
@@ -26,7 +26,7 @@ Result<std::unique_ptr<MasterAnnouncer>> MasterAnnouncer::start(const StoreUrl& 
           "`meseta serve` expire after 10 s");
     return made->bring_about(masters);
   }();
-  if (!begun) return refuse("--zk: " + url.shown() + ": " + begun.error().message);
+  if (!begun) return refuse("--zk: " + url.display_text() + ": " + begun.error().message);
   made->wanted_ = masters;
   made->thread_ = std::thread(&MasterAnnouncer::run, made.get());
   return made;
@@ -67,7 +67,7 @@ void MasterAnnouncer::run() {
     lock.unlock();
     const auto done = bring_about(masters);
     lock.lock();
-    if (!done) trouble_ = access_.url.shown() + ": " + done.error().message;
+    if (!done) trouble_ = access_.url.display_text() + ": " + done.error().message;
   }
 }
 
@@ -88,9 +88,9 @@ Result<void> MasterAnnouncer::bring_about(const Infos& masters) {
                 [&](const Node& one) { return std::ranges::count(masters, one.info) == 0; });
   for (const std::string& info : masters) {
     if (std::ranges::count(nodes_, info, &Node::info) > 0) continue;
-    const auto owner = Coordinator::of(access_);
+    const auto owner = Coordinator::create(access_);
     TRY(owner);
-    TRY((*owner)->stand(new_secret(), info));
+    TRY((*owner)->join_election(new_secret(), info));
     nodes_.push_back({info, *owner});
   }
   return {};

@@ -248,7 +248,7 @@ void RealExecutors::serve(std::uint32_t agent, AgentPort::Exchange exchange,
                       ? HttpResponse{.status = 202}
                       : refused(403, "The executor is not subscribed"));
   }
-  const auto wanted = accepted(request.header_list("Accept"));
+  const auto wanted = accepted_encoding(request.header_list("Accept"));
   if (wanted) return caller->subscribe(std::move(*subscription), exchange, *wanted);
   answer(
       refused(406, "The Accept header allows neither application/json nor application/x-protobuf"));

@@ -303,7 +303,7 @@ Duration FrontedWorld::turn() {
 }
 
 void FrontedWorld::wake() {
-  if (running_ != nullptr) running_->turn();
+  if (running_ != nullptr) running_->schedule_turn();
 }
 
 void FrontedWorld::wake_from_other_thread() {

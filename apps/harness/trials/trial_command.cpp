@@ -111,7 +111,7 @@ TrialCommand::TrialCommand(const TrialSetting& setting)
   for (std::string& word : arguments_) {
     fill_in(word, "{master}", master);
     fill_in(word, "{port}", std::to_string(setting.own_port));
-    if (setting.zookeeper) fill_in(word, "{zk}", setting.zookeeper->shown());
+    if (setting.zookeeper) fill_in(word, "{zk}", setting.zookeeper->display_text());
     fill_in(word, "{folder}", setting.folder.state);
   }
 }

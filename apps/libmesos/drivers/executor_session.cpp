@@ -62,8 +62,8 @@ ExecutorSession::ExecutorSession(std::shared_ptr<ExecutorListener> listener)
 void ExecutorSession::run() {
   if (!environment_) {
     fail(environment_.error().message);
-  } else if (const auto agent = HttpClient::of(environment_->endpoint, environment_->caller,
-                                               {.record = kAgentSilenceMax})) {
+  } else if (const auto agent = HttpClient::create(environment_->endpoint, environment_->caller,
+                                                   {.record = kAgentSilenceMax})) {
     keep_subscribed(*agent);
   } else {
     fail("MESOS_AGENT_ENDPOINT: " + agent.error().message);

@@ -61,8 +61,8 @@ Result<ApiStream::Opened> Subscriber::open_at(const std::string& leader,
                                               const HttpRequest& subscribe) {
   HttpClient master = finder_->leader_client(leader);
   if (confirmed_) TRY(check_succession(master, subscribe));
-  if (finder_->has_choice())
-    master.give_up_if(std::bind_front(&Subscriber::is_replaced, this, subscribe));
+  if (finder_->has_other_masters())
+    master.abandon_if(std::bind_front(&Subscriber::is_replaced, this, subscribe));
   // Check the status again. Finding the leader can take a long time, and meanwhile this driver may
   // have been stopped and replaced by another driver.
   if (life_.status() != DriverStatus::Running) return refuse("the driver has ended");
@@ -89,7 +89,7 @@ Result<ApiStream::Opened> Subscriber::open_at(const std::string& leader,
 // single lost probe, the same master can be found under another of its addresses. We detect that
 // case because the master still knows our stream.
 bool Subscriber::is_replaced(const HttpRequest& subscribe, const std::string& address) try {
-  const std::string rival = finder_->rival_of(address);
+  const std::string rival = finder_->find_other_leader(address);
   if (rival.empty()) return false;
   if (!confirmed_) return true;
   const auto answer = finder_->leader_client(rival).ask(call_without_effect(subscribe));

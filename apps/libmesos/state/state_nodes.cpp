@@ -40,15 +40,16 @@ auto StateNodes::until_answered(const StateFuture& future, const Ask& ask) -> de
   for (int attempts = 0; !future.cancelled() && (patient_ || reachable_);) {
     const Result<void> connected = connect();
     if (std::exchange(reachable_, connected.has_value()) != connected.has_value()) {
-      log_line("ZooKeeperState at " + access_.url.shown() + ": " +
+      log_line("ZooKeeperState at " + access_.url.display_text() + ": " +
                (connected ? "connected" : connected.error().message + "; operations are waiting"));
     }
     if (connected) {
       // Let the server catch up with ZooKeeper's leader first. A server that lags behind could hide
       // a write, or show a conflict that does not exist.
-      session_->catch_up("/");
+      session_->sync("/");
       auto answer = ask();
-      if (answer || ZooKeeperSession::is_final(answer.error()) || ++attempts == kStateAttemptsMax) {
+      if (answer || ZooKeeperSession::is_permanent(answer.error()) ||
+          ++attempts == kStateAttemptsMax) {
         return answer;
       }
     }

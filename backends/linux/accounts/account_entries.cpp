@@ -27,8 +27,8 @@ std::string head_entry(const Accounts& accounts) {
     json.key("hash").text(one.hash);
     json.key("role").text(name_of(one.role));
     json.key("account").text(one.account);
-    json.key("ends").fixed(one.ends, 0);
-    json.key("uses").number(one.uses);
+    json.key("ends").fixed(one.expires_at, 0);
+    json.key("uses").number(one.uses_left);
     json.close();
   }
   json.close();
@@ -49,8 +49,8 @@ std::string account_entry(const Account& account) {
   for (const Login& login : account.logins) {
     json.open_object(kOneLine);
     json.key("hash").text(login.hash);
-    json.key("from").text(login.from);
-    json.key("token").text(login.token);
+    json.key("from").text(login.origin);
+    json.key("token").text(login.token_id);
     json.key("since").fixed(login.since, 0);
     json.close();
   }

@@ -69,7 +69,7 @@ bool permits(const Accounts& accounts, const AccessRequest& request) {
   return false;
 }
 
-void leave_to_policy(Acls& acls) {
+void defer_to_policy(Acls& acls) {
   // If the ACLs deny by default, these rules would permit what the operator meant to deny.
   if (!acls.permissive) return;
   const Entity any{.type = Entity::Type::Any};
@@ -84,7 +84,7 @@ void leave_to_policy(Acls& acls) {
 
 Result<bool> AccountPolicy::permits(const AccessRequest& request) const {
   if (!accounts::permits(*get(), request)) return false;
-  return also_ ? also_->permits(request) : true;
+  return extra_policy_ ? extra_policy_->permits(request) : true;
 }
 
 std::shared_ptr<const Accounts> AccountPolicy::get() const {

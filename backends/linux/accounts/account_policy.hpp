@@ -27,7 +27,7 @@ namespace meseta::accounts {
 
 // Some actions are denied unless an ACL matches them. This function adds ACLs that permit these
 // actions to everyone, so that the policy alone decides.
-void leave_to_policy(Acls& acls);
+void defer_to_policy(Acls& acls);
 
 // An authorization policy that is based on the current accounts. It is thread-safe. After set(),
 // the caller must set the ACLs again, because authorizers cache their answers until the ACLs are
@@ -36,7 +36,7 @@ class AccountPolicy final : public AuthorizationPolicy {
  public:
   // If `also` is not null, a request is permitted only if that policy permits it too.
   explicit AccountPolicy(std::shared_ptr<const AuthorizationPolicy> also)
-      : also_(std::move(also)) {}
+      : extra_policy_(std::move(also)) {}
 
   [[nodiscard]] Result<bool> permits(const AccessRequest& request) const override;
 
@@ -44,7 +44,7 @@ class AccountPolicy final : public AuthorizationPolicy {
   void set(std::shared_ptr<const Accounts> accounts);
 
  private:
-  const std::shared_ptr<const AuthorizationPolicy> also_;
+  const std::shared_ptr<const AuthorizationPolicy> extra_policy_;
   mutable std::mutex mutex_;
   std::shared_ptr<const Accounts> accounts_ = std::make_shared<const Accounts>();
 };

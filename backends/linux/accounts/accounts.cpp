@@ -19,7 +19,7 @@ constexpr std::size_t kIdDigits = 8;
 constexpr std::size_t kRemovedDigits = 20;
 constexpr std::size_t kNameBytesMax = 64;
 constexpr std::size_t kSecretBytesMin = 32;
-constexpr std::size_t kFromBytesMax = 128;
+constexpr std::size_t kOriginBytesMax = 128;
 // How long an expired token is kept. During this time, its holder gets the error that the token has
 // expired, instead of the error that it is unknown.
 constexpr std::int64_t kExpiredTokenSeconds = 7 * 86'400;
@@ -38,8 +38,8 @@ tl::unexpected<Error> invalid(std::string why) {
 
 Login new_login(const Accounts::Redemption& asked, const Invitation& invitation) {
   return {.hash = hash_of(asked.secret),
-          .from = asked.from.substr(0, kFromBytesMax),
-          .token = id_of(invitation.hash),
+          .origin = asked.origin.substr(0, kOriginBytesMax),
+          .token_id = id_of(invitation.hash),
           .since = asked.now};
 }
 
@@ -144,7 +144,7 @@ ErrorOr<void> Accounts::set(const std::string& name, const Rights& rights) {
   // The role of an existing account cannot change. Otherwise a `metrics` account, whose secrets the
   // agents have seen, could gain more rights.
   if (known != nullptr && known->rights.role != rights.role) {
-    return invalid("the account " + name + " already exists as " + described(known->rights) +
+    return invalid("the account " + name + " already exists as " + describe_rights(known->rights) +
                    "; remove it first, or choose another name");
   }
   Account account = known == nullptr ? Account{.principal = name} : *known;
@@ -158,7 +158,7 @@ ErrorOr<void> Accounts::change_limit(const std::string& name, const std::string&
   if (known == nullptr)
     return refuse_as(ErrorKind::NotFound, "there is no account " + quote_input(name));
   if (known->rights.role != Role::Team) {
-    return invalid("the account " + name + " is " + described(known->rights) +
+    return invalid("the account " + name + " is " + describe_rights(known->rights) +
                    "; only a team can have a limit");
   }
   Account account = *known;
@@ -185,7 +185,7 @@ ErrorOr<void> Accounts::revoke(const std::string& id) {
   Names keys;
   for (const auto& [principal, account] : all) {
     for (const Login& login : account->logins) {
-      if (is_machine(account->rights.role) || (id_of(login.hash) != id && login.token != id))
+      if (is_machine(account->rights.role) || (id_of(login.hash) != id && login.token_id != id))
         continue;
       keys.push_back(login_key(principal, login));
     }
@@ -218,7 +218,8 @@ ErrorOr<void> Accounts::invite(Invitation invitation, std::int64_t now) {
   }
   const bool full = invitations.size() >= kInvitationsMax;
   std::erase_if(invitations, [&](const Invitation& one) {
-    return one.ends + kExpiredTokenSeconds < now || (full && (one.ends < now || one.uses == 0));
+    return one.expires_at + kExpiredTokenSeconds < now ||
+           (full && (one.expires_at < now || one.uses_left == 0));
   });
   if (invitations.size() >= kInvitationsMax) {
     return invalid(std::to_string(kInvitationsMax) +
@@ -228,7 +229,7 @@ ErrorOr<void> Accounts::invite(Invitation invitation, std::int64_t now) {
   return {};
 }
 
-ErrorOr<Invitation*> Accounts::usable(const Redemption& asked, bool for_machine) {
+ErrorOr<Invitation*> Accounts::find_invitation(const Redemption& asked, bool for_machine) {
   if (asked.secret.size() < kSecretBytesMin)
     return invalid("secret: expected at least 32 random characters");
   const std::string hash = hash_of(asked.token);
@@ -242,14 +243,14 @@ ErrorOr<Invitation*> Accounts::usable(const Redemption& asked, bool for_machine)
   if (found == invitations.end()) return denied("is unknown, or was revoked");
   if (is_machine(found->role) != for_machine) return denied("is the wrong kind of token");
   if (!for_machine && login_of(found->account, asked.secret) != nullptr) return &*found;
-  if (found->ends <= asked.now)
-    return denied("expired at " + utc_text(found->ends * 1'000'000'000));
-  if (found->uses == 0) return denied("has already been used");
+  if (found->expires_at <= asked.now)
+    return denied("expired at " + utc_text(found->expires_at * 1'000'000'000));
+  if (found->uses_left == 0) return denied("has already been used");
   return &*found;
 }
 
 ErrorOr<std::string> Accounts::log_in(const Redemption& asked) {
-  const auto found = usable(asked, false);
+  const auto found = find_invitation(asked, false);
   TRY(found);
   Invitation& invitation = **found;
   Account account = *find(invitation.account);
@@ -258,7 +259,7 @@ ErrorOr<std::string> Accounts::log_in(const Redemption& asked) {
   if (account.logins.size() >= kLoginsMax) {
     // Replace the oldest login that came from the same token. Multi-use tokens are meant for
     // automated jobs, which do not log out.
-    const auto oldest = std::ranges::find(account.logins, login.token, &Login::token);
+    const auto oldest = std::ranges::find(account.logins, login.token_id, &Login::token_id);
     if (oldest == account.logins.end()) {
       return invalid("the account already has " + std::to_string(kLoginsMax) +
                      " logins; revoke some with `meseta account revoke`");
@@ -267,13 +268,13 @@ ErrorOr<std::string> Accounts::log_in(const Redemption& asked) {
     account.logins.erase(oldest);
   }
   account.logins.push_back(login);
-  --invitation.uses;
+  --invitation.uses_left;
   put(std::move(account));
   return invitation.account;
 }
 
-ErrorOr<void> Accounts::check_place(Role role, const std::string& name,
-                                    const Machine& machine) const {
+ErrorOr<void> Accounts::check_new_machine(Role role, const std::string& name,
+                                          const Machine& machine) const {
   if (const auto valid = check_machine_name(name); !valid) return invalid(valid.error().message);
   if (find(machine_principal(name)) != nullptr) {
     return invalid("the cluster already has a machine named " + name +
@@ -303,11 +304,11 @@ ErrorOr<std::string> Accounts::join(const Redemption& asked, const std::string& 
                                     const Machine& machine) {
   const std::string principal = machine_principal(name);
   if (login_of(principal, asked.secret) != nullptr) return principal;
-  const auto found = usable(asked, true);
+  const auto found = find_invitation(asked, true);
   TRY(found);
   Invitation& invitation = **found;
-  TRY(check_place(invitation.role, name, machine));
-  --invitation.uses;
+  TRY(check_new_machine(invitation.role, name, machine));
+  --invitation.uses_left;
   std::erase(removed, hash_of(asked.secret).substr(0, kRemovedDigits));
   put({principal, {.role = invitation.role}, {new_login(asked, invitation)}, machine});
   return principal;
@@ -321,7 +322,7 @@ ErrorOr<void> Accounts::move(const std::string& principal, const std::string& ip
   moved.machine.ip = ip;
   Accounts others = *this;
   others.all.erase(principal);
-  TRY(others.check_place(moved.rights.role, moved.machine_name(), moved.machine));
+  TRY(others.check_new_machine(moved.rights.role, moved.machine_name(), moved.machine));
   put(std::move(moved));
   return {};
 }

@@ -44,8 +44,8 @@ inline constexpr std::string_view kMachinePrefix = "machine/";
 struct Login {
   std::string hash;
   // Where the login was made from, as the client itself has described it. It is not verified.
-  std::string from;
-  std::string token;  // The id of the token that was exchanged for this login.
+  std::string origin;
+  std::string token_id;  // The id of the token that was exchanged for this login.
   std::int64_t since = 0;
 
   friend bool operator==(const Login&, const Login&) = default;
@@ -61,10 +61,10 @@ struct Machine {
   bool has_agent = true;
   std::string agent_id;
 
-  [[nodiscard]] std::string master_address() const { return at(0); }
-  [[nodiscard]] std::string agent_address() const { return at(1); }
-  [[nodiscard]] std::string peer_url() const { return "https://" + at(3); }
-  [[nodiscard]] std::string at(int offset) const {
+  [[nodiscard]] std::string master_address() const { return address_at(0); }
+  [[nodiscard]] std::string agent_address() const { return address_at(1); }
+  [[nodiscard]] std::string peer_url() const { return "https://" + address_at(3); }
+  [[nodiscard]] std::string address_at(int offset) const {
     return ip + ":" + std::to_string(port + offset);
   }
 
@@ -92,8 +92,8 @@ struct Invitation {
   Role role = Role::Agent;
   // The account that the token logs in to. Empty if the token is for joining a machine.
   std::string account;
-  std::int64_t ends = 0;
-  std::uint32_t uses = 1;  // How many more times the token can be used.
+  std::int64_t expires_at = 0;
+  std::uint32_t uses_left = 1;  // How many more times the token can be used.
 
   friend bool operator==(const Invitation&, const Invitation&) = default;
 };
@@ -112,7 +112,7 @@ struct Accounts {
   struct Redemption {
     std::string token;   // The secret part of the token.
     std::string secret;  // The secret that the client has generated for its new login.
-    std::string from;
+    std::string origin;
     std::int64_t now = 0;
   };
 
@@ -162,9 +162,9 @@ struct Accounts {
   void set_agent(const std::string& principal, const std::string& id);
 
  private:
-  [[nodiscard]] ErrorOr<Invitation*> usable(const Redemption& asked, bool for_machine);
-  [[nodiscard]] ErrorOr<void> check_place(Role role, const std::string& name,
-                                          const Machine& machine) const;
+  [[nodiscard]] ErrorOr<Invitation*> find_invitation(const Redemption& asked, bool for_machine);
+  [[nodiscard]] ErrorOr<void> check_new_machine(Role role, const std::string& name,
+                                                const Machine& machine) const;
   void put(Account account);
   void note_revoked(const Account& account, const Login& login);
 };

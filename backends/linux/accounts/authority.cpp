@@ -21,13 +21,13 @@ constexpr std::int64_t kBackdatedSeconds = 3'600;
 constexpr int kSerialBits = 127;
 
 template <auto Free>
-struct Freed {
+struct OpenSslDeleter {
   void operator()(auto* object) const { Free(object); }
 };
-using KeyHandle = std::unique_ptr<EVP_PKEY, Freed<EVP_PKEY_free>>;
-using CertificateHandle = std::unique_ptr<X509, Freed<X509_free>>;
-using BioHandle = std::unique_ptr<BIO, Freed<BIO_free>>;
-using DigestHandle = std::unique_ptr<EVP_MD_CTX, Freed<EVP_MD_CTX_free>>;
+using KeyHandle = std::unique_ptr<EVP_PKEY, OpenSslDeleter<EVP_PKEY_free>>;
+using CertificateHandle = std::unique_ptr<X509, OpenSslDeleter<X509_free>>;
+using BioHandle = std::unique_ptr<BIO, OpenSslDeleter<BIO_free>>;
+using DigestHandle = std::unique_ptr<EVP_MD_CTX, OpenSslDeleter<EVP_MD_CTX_free>>;
 
 const unsigned char* as_bytes(std::string_view text) {
   return reinterpret_cast<const unsigned char*>(text.data());
@@ -66,36 +66,36 @@ KeyHandle read_private_key(const std::string& text) {
 // gateway refuses such certificates when etcd's password authentication is enabled.
 CertificateHandle unsigned_certificate(EVP_PKEY* key, const std::string& unit, std::int64_t begin,
                                        std::int64_t end) {
-  CertificateHandle made(X509_new());
-  X509_set_version(made.get(), X509_VERSION_3);
-  const std::unique_ptr<BIGNUM, Freed<BN_free>> serial(BN_new());
+  CertificateHandle certificate(X509_new());
+  X509_set_version(certificate.get(), X509_VERSION_3);
+  const std::unique_ptr<BIGNUM, OpenSslDeleter<BN_free>> serial(BN_new());
   CHECK(BN_rand(serial.get(), kSerialBits, BN_RAND_TOP_ONE, BN_RAND_BOTTOM_ANY) == 1);
-  BN_to_ASN1_INTEGER(serial.get(), X509_get_serialNumber(made.get()));
-  ASN1_TIME_set(X509_getm_notBefore(made.get()), begin);
-  ASN1_TIME_set(X509_getm_notAfter(made.get()), end);
-  X509_NAME* const name = X509_get_subject_name(made.get());
+  BN_to_ASN1_INTEGER(serial.get(), X509_get_serialNumber(certificate.get()));
+  ASN1_TIME_set(X509_getm_notBefore(certificate.get()), begin);
+  ASN1_TIME_set(X509_getm_notAfter(certificate.get()), end);
+  X509_NAME* const name = X509_get_subject_name(certificate.get());
   X509_NAME_add_entry_by_txt(name, "O", MBSTRING_ASC, as_bytes("Meseta"), -1, -1, 0);
   X509_NAME_add_entry_by_txt(name, "OU", MBSTRING_ASC, as_bytes(unit), -1, -1, 0);
-  X509_set_pubkey(made.get(), key);
-  return made;
+  X509_set_pubkey(certificate.get(), key);
+  return certificate;
 }
 
 using Extensions = std::initializer_list<std::pair<int, std::string>>;
 
-Result<std::string> signed_certificate(X509* made, X509* issuer, EVP_PKEY* key,
+Result<std::string> signed_certificate(X509* certificate, X509* issuer, EVP_PKEY* key,
                                        Extensions extensions) {
-  X509_set_issuer_name(made, X509_get_subject_name(issuer));
+  X509_set_issuer_name(certificate, X509_get_subject_name(issuer));
   X509V3_CTX context{};
-  X509V3_set_ctx(&context, issuer, made, nullptr, nullptr, 0);
+  X509V3_set_ctx(&context, issuer, certificate, nullptr, nullptr, 0);
   for (const auto& [id, value] : extensions) {
-    const std::unique_ptr<X509_EXTENSION, Freed<X509_EXTENSION_free>> extension(
+    const std::unique_ptr<X509_EXTENSION, OpenSslDeleter<X509_EXTENSION_free>> extension(
         X509V3_EXT_conf_nid(nullptr, &context, id, value.c_str()));
     ERR_clear_error();
     if (!extension) return refuse("a certificate cannot have '" + value + "'");
-    X509_add_ext(made, extension.get(), -1);
+    X509_add_ext(certificate, extension.get(), -1);
   }
-  CHECK(X509_sign(made, key, EVP_sha256()) > 0);
-  return to_pem([&](BIO* out) { return PEM_write_bio_X509(out, made); });
+  CHECK(X509_sign(certificate, key, EVP_sha256()) > 0);
+  return to_pem([&](BIO* out) { return PEM_write_bio_X509(out, certificate); });
 }
 
 }  // namespace
@@ -119,18 +119,19 @@ Authority Authority::make(const std::string& purpose) {
 }
 
 Result<Authority> Authority::with_key(const std::string& purpose, const std::string& private_key) {
-  Authority made{.key = private_key};
-  const KeyHandle key = read_private_key(made.key);
+  Authority authority{.key = private_key};
+  const KeyHandle key = read_private_key(authority.key);
   if (!key) return refuse("the key of the certificate authority is damaged");
   // Put a hash of the key into the name to make the name unique. A client that trusts several
   // clusters looks up each CA by name.
-  const std::string unit = purpose + " " + id_of(hash_of(*public_key_of(made.key)));
+  const std::string unit = purpose + " " + id_of(hash_of(*public_key_of(authority.key)));
   const CertificateHandle own = unsigned_certificate(key.get(), unit, 0, kEndOfYear9999);
-  made.certificate = *signed_certificate(own.get(), own.get(), key.get(),
-                                         {{NID_basic_constraints, "critical,CA:TRUE,pathlen:0"},
-                                          {NID_key_usage, "critical,keyCertSign,digitalSignature"},
-                                          {NID_subject_key_identifier, "hash"}});
-  return made;
+  authority.certificate =
+      *signed_certificate(own.get(), own.get(), key.get(),
+                          {{NID_basic_constraints, "critical,CA:TRUE,pathlen:0"},
+                           {NID_key_usage, "critical,keyCertSign,digitalSignature"},
+                           {NID_subject_key_identifier, "hash"}});
+  return authority;
 }
 
 Result<std::string> Authority::issue(const std::string& public_key, const CertifiedNames& names,
@@ -139,14 +140,14 @@ Result<std::string> Authority::issue(const std::string& public_key, const Certif
   const KeyHandle own = read_private_key(key);
   if (!issuer || !own)
     return refuse("the certificate or the key of the certificate authority is damaged");
-  const auto its = from_pem<KeyHandle>(public_key, PEM_read_bio_PUBKEY);
-  if (!its) return refuse("public_key: expected a public key in PEM format");
+  const auto subject_key = from_pem<KeyHandle>(public_key, PEM_read_bio_PUBKEY);
+  if (!subject_key) return refuse("public_key: expected a public key in PEM format");
   Names all;
   for (const std::string& ip : names.ips) all.push_back("IP:" + ip);
   for (const std::string& host : names.hosts) all.push_back("DNS:" + host);
-  const CertificateHandle made = unsigned_certificate(
-      its.get(), names.ips.front(), now - kBackdatedSeconds, now + kCertificateSeconds);
-  return signed_certificate(made.get(), issuer.get(), own.get(),
+  const CertificateHandle new_certificate = unsigned_certificate(
+      subject_key.get(), names.ips.front(), now - kBackdatedSeconds, now + kCertificateSeconds);
+  return signed_certificate(new_certificate.get(), issuer.get(), own.get(),
                             {{NID_basic_constraints, "critical,CA:FALSE"},
                              {NID_key_usage, "critical,digitalSignature"},
                              {NID_ext_key_usage, "serverAuth,clientAuth"},

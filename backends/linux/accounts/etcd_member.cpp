@@ -44,7 +44,8 @@ Result<EtcdMember> EtcdMember::of(const MachineFolder& folder, const MachineReco
                               .key = folder.file("master/store.key"),
                               .authorities = folder.file("master/store-ca.pem")});
   TRY(tls);
-  auto client = HttpClient::of(record.etcd_address(), {.tls = *tls}, {.answer = kEtcdCallTimeout});
+  auto client =
+      HttpClient::create(record.etcd_address(), {.tls = *tls}, {.answer = kEtcdCallTimeout});
   TRY(client);
   return EtcdMember(*std::move(client));
 }
@@ -62,7 +63,7 @@ ErrorOr<Json> EtcdMember::call(const std::string& name, const std::string& body,
   return refuse_as(ErrorKind::Unavailable, text_in(page, "message"));
 }
 
-ErrorOr<void> EtcdMember::order(const std::string& name, const std::string& body) const {
+ErrorOr<void> EtcdMember::send_command(const std::string& name, const std::string& body) const {
   simdjson::dom::parser parser;
   TRY(call(name, body, parser));
   return {};
@@ -106,43 +107,45 @@ ErrorOr<std::vector<EtcdMember::Entry>> EtcdMember::members() const {
 }
 
 ErrorOr<void> EtcdMember::add_learner(const std::string& peer_url) const {
-  return order("cluster/member/add",
-               json_object({{"peerURLs", json_array({std::string_view(json_quoted(peer_url))})},
-                            {"isLearner", "true"}}));
+  return send_command(
+      "cluster/member/add",
+      json_object({{"peerURLs", json_array({std::string_view(json_quoted(peer_url))})},
+                   {"isLearner", "true"}}));
 }
 
 ErrorOr<void> EtcdMember::promote(const Entry& member) const {
-  return order("cluster/member/promote", member_id_json(member));
+  return send_command("cluster/member/promote", member_id_json(member));
 }
 
 ErrorOr<void> EtcdMember::set_peer_url(const Entry& member, const std::string& url) const {
-  return order("cluster/member/update",
-               json_object({{"ID", json_quoted(member.id)},
-                            {"peerURLs", json_array({std::string_view(json_quoted(url))})}}));
+  return send_command(
+      "cluster/member/update",
+      json_object({{"ID", json_quoted(member.id)},
+                   {"peerURLs", json_array({std::string_view(json_quoted(url))})}}));
 }
 
 ErrorOr<void> EtcdMember::remove(const Entry& member) const {
-  return order("cluster/member/remove", member_id_json(member));
+  return send_command("cluster/member/remove", member_id_json(member));
 }
 
-ErrorOr<void> EtcdMember::shrink(const Status& status) const {
+ErrorOr<void> EtcdMember::defragment(const Status& status) const {
   // Ignore errors, because the compaction fails if another master has already done it.
   if (status.is_full) {
-    static_cast<void>(
-        order("kv/compaction",
-              json_object({{"revision", json_quoted(status.revision)}, {"physical", "true"}})));
+    static_cast<void>(send_command(
+        "kv/compaction",
+        json_object({{"revision", json_quoted(status.revision)}, {"physical", "true"}})));
   }
-  TRY(order("maintenance/defragment", "{}"));
+  TRY(send_command("maintenance/defragment", "{}"));
   if (!status.is_full) return {};
   simdjson::dom::parser parser;
   const auto page = call("maintenance/alarm", R"({"action": "GET"})", parser);
   TRY(page);
   for (const Json alarm : list_in(*page, "alarms")) {
     if (text_in(alarm, "alarm") != "NOSPACE") continue;
-    TRY(order("maintenance/alarm",
-              json_object({{"action", R"("DEACTIVATE")"},
-                           {"alarm", R"("NOSPACE")"},
-                           {"memberID", json_quoted(text_in(alarm, "memberID"))}})));
+    TRY(send_command("maintenance/alarm",
+                     json_object({{"action", R"("DEACTIVATE")"},
+                                  {"alarm", R"("NOSPACE")"},
+                                  {"memberID", json_quoted(text_in(alarm, "memberID"))}})));
   }
   return {};
 }

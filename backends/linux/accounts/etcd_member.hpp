@@ -50,14 +50,14 @@ class EtcdMember {
   // Defragments the database to release unused disk space. If the database is full, also compacts
   // it and clears the NOSPACE alarm, so that it accepts writes again. The member does not serve
   // requests while it defragments.
-  [[nodiscard]] ErrorOr<void> shrink(const Status& status) const;
+  [[nodiscard]] ErrorOr<void> defragment(const Status& status) const;
 
  private:
   explicit EtcdMember(HttpClient client) : client_(std::move(client)) {}
 
   [[nodiscard]] ErrorOr<Json> call(const std::string& name, const std::string& body,
                                    simdjson::dom::parser& parser) const;
-  [[nodiscard]] ErrorOr<void> order(const std::string& name, const std::string& body) const;
+  [[nodiscard]] ErrorOr<void> send_command(const std::string& name, const std::string& body) const;
 
   HttpClient client_;
 };

@@ -32,8 +32,8 @@ constexpr std::array<std::string_view, 3> kStoreNames{"sqlite", "etcd", "given"}
 // and must not get a certificate for its own addresses.
 Names member_ips(const MachineRecord& record) {
   constexpr std::size_t kIpsMax = 64;
-  Names ips{record.place.ip, "127.0.0.1"};
-  if (!is_own_ip(record.place.ip)) return ips;
+  Names ips{record.machine.ip, "127.0.0.1"};
+  if (!is_own_ip(record.machine.ip)) return ips;
   for (const std::uint32_t ip : machine_ips()) {
     const std::string text = inet_ntoa({htonl(ip)});
     if (!has_name(ips, text) && ips.size() < kIpsMax) ips.push_back(text);
@@ -99,7 +99,7 @@ Result<MachineRecord> MachineFolder::record() const {
   if (!store || integer_in(page, "format") != kMachineFormat || !machine_in(page))
     return refuse(file("machine.json") + ": it is damaged, or was written by a later release");
   return MachineRecord{.name = text_in(page, "name"),
-                       .place = *machine_in(page),
+                       .machine = *machine_in(page),
                        .is_master = is_set(page, "is_master"),
                        .store = *store,
                        .masters = texts_in(page, "masters"),
@@ -114,7 +114,7 @@ Result<void> MachineFolder::save(const MachineRecord& record) const {
   json.open_object();
   json.key("format").fixed(kMachineFormat, 0);
   json.key("name").text(record.name);
-  write_machine(record.place, json);
+  write_machine(record.machine, json);
   json.key("is_master").boolean(record.is_master);
   json.key("store").text(name_of(record.store));
   write_names("masters", record.masters, json);
@@ -187,7 +187,7 @@ Result<bool> MachineFolder::renew_master(const MachineRecord& record, std::int64
     return write(name + ".pem", *issued);
   };
   TRY(renew("master/master", "ca.pem", "master/ca.key", [&] {
-    return CertifiedNames{{record.place.ip, "127.0.0.1"}, master_hosts(record)};
+    return CertifiedNames{{record.machine.ip, "127.0.0.1"}, master_hosts(record)};
   }));
   if (record.has_etcd()) {
     TRY(renew("master/store", "master/store-ca.pem", "master/store-ca.key", [&] {

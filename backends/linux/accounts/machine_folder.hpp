@@ -27,12 +27,12 @@ namespace meseta::accounts {
 enum class StoreKind : std::uint8_t {
   Folder,  // An SQLite database in the machine's folder, for a cluster with a single master.
   OwnEtcd,
-  Given,  // An external store that was given with --store.
+  External,  // An external store that was given with --store.
 };
 
 struct MachineRecord {
   std::string name;
-  Machine place;
+  Machine machine;
   bool is_master = false;
   StoreKind store = StoreKind::Folder;
   Names masters;  // The addresses of the masters at the time when this machine joined.
@@ -45,7 +45,7 @@ struct MachineRecord {
 
   [[nodiscard]] bool has_etcd() const { return is_master && store == StoreKind::OwnEtcd; }
   [[nodiscard]] std::string etcd_address() const {
-    return "127.0.0.1:" + std::to_string(place.port + 2);
+    return "127.0.0.1:" + std::to_string(machine.port + 2);
   }
 };
 

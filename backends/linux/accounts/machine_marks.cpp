@@ -46,7 +46,7 @@ bool is_marked_as_removed(const MachineFolder& folder) { return folder.has(kRemo
 bool is_marked_as_copy(const MachineFolder& folder) { return folder.has(kCopyMark); }
 
 bool has_lost_address(const MachineFolder& folder, const MachineRecord& record) {
-  const std::string& ip = record.place.ip;
+  const std::string& ip = record.machine.ip;
   const bool was_own = folder.read(kOwnIpMark).value_or("") == ip;
   if (!is_own_ip(ip)) return was_own;
   if (!was_own) static_cast<void>(folder.write(kOwnIpMark, ip));

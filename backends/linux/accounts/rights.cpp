@@ -43,7 +43,7 @@ struct GrantedList {
   Names Rights::*names;
   const char* key;
   const char* flag;
-  const char* word;
+  const char* label;
   Result<void> (*check)(const std::string&);
 };
 
@@ -107,12 +107,12 @@ Result<void> validate(const Rights& rights) {
   return {};
 }
 
-std::string described(const Rights& rights) {
+std::string describe_rights(const Rights& rights) {
   if (rights.role != Role::Team) return std::string(name_of(rights.role));
   Names parts;
   for (const GrantedList& list : kGrantedLists) {
     const Names& names = rights.*list.names;
-    if (!names.empty()) parts.push_back(std::string(list.word) + " " + join_texts(names, ","));
+    if (!names.empty()) parts.push_back(std::string(list.label) + " " + join_texts(names, ","));
   }
   if (rights.privileged) parts.emplace_back("privileged");
   if (rights.private_network) parts.emplace_back("only in the private network");
@@ -173,7 +173,7 @@ Result<Rights> rights_in(Json object) {
 }
 
 Result<Rights> team_rights_in(Json object) {
-  Rights rights{.role = Role::Team, .by_flag = true};
+  Rights rights{.role = Role::Team, .from_teams_flag = true};
   if (!object.is_object()) return refuse("expected an object such as {\"namespaces\": [\"shop\"]}");
   for (const auto& [key, value] : members_in(object, "")) {
     if (key == "limit") continue;  // The key `limit` is parsed by read_limit().

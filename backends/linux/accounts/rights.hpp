@@ -46,7 +46,7 @@ struct Rights {
   Names networks;
   bool privileged = false;
   // True if these rights come from the --teams flag, and not from an account.
-  bool by_flag = false;
+  bool from_teams_flag = false;
   Names ports;                   // The ports that the team may publish, for both TCP and UDP.
   bool private_network = false;  // True if all of the team's tasks must run in the private network.
 
@@ -64,7 +64,7 @@ struct Rights {
 // wrong.
 [[nodiscard]] Result<void> validate(const Rights& rights);
 // Returns a short description for users, such as `deploys shop; users www-data`.
-[[nodiscard]] std::string described(const Rights& rights);
+[[nodiscard]] std::string describe_rights(const Rights& rights);
 // Returns the command that gives an account exactly these rights, quoted for a shell.
 [[nodiscard]] std::string command_for(const std::string& name, const Rights& rights);
 // Returns the grants that `before` has and `after` lacks. Each entry is a flag with its values,

@@ -4,45 +4,47 @@
 
 namespace meseta::accounts {
 
-Need need_of(const Route& route, const HttpRequest& request) {
-  const Need need = request.method == "GET" ? route.get : route.other;
-  if (need == Need::Agent && !request.parameter("probe").empty()) return Need::Nothing;
-  if (need == Need::LogLevel && request.parameter("level").empty() &&
+RequiredRight required_right(const Route& route, const HttpRequest& request) {
+  const RequiredRight need = request.method == "GET" ? route.get_right : route.non_get_right;
+  if (need == RequiredRight::Agent && !request.parameter("probe").empty())
+    return RequiredRight::Nothing;
+  if (need == RequiredRight::LogLevel && request.parameter("level").empty() &&
       request.parameter("duration").empty())
-    return Need::Read;
+    return RequiredRight::Read;
   return need;
 }
 
-bool RouteAccess::requires_credential(Need need) const {
+bool RouteAccess::requires_credential(RequiredRight need) const {
   switch (need) {
-    case Need::Nothing:
-    case Need::ByCall:
-    case Need::OwnSecret:
+    case RequiredRight::Nothing:
+    case RequiredRight::ByCall:
+    case RequiredRight::OwnSecret:
       return false;
-    case Need::Read:
+    case RequiredRight::Read:
       return security_->readers;
     // If frameworks must authenticate, changes need a credential too. Changing the cluster must not
     // be easier than launching a task.
-    case Need::Change:
+    case RequiredRight::Change:
       return security_->writers || security_->frameworks;
-    case Need::LogLevel:
+    case RequiredRight::LogLevel:
       return security_->readers || security_->writers;
-    case Need::Framework:
+    case RequiredRight::Framework:
       return security_->frameworks;
-    case Need::Agent:
+    case RequiredRight::Agent:
       return security_->agents;
-    case Need::Principal:
+    case RequiredRight::Principal:
       break;
   }
   return true;
 }
 
-HttpResponse RouteAccess::challenge(Need need, const HttpRequest& request) const {
-  const bool reads = need == Need::Read || (need == Need::LogLevel && security_->readers);
-  const char* const part = need == Need::Framework ? "scheduler"
-                           : need == Need::Agent   ? "agent"
-                           : reads                 ? "readonly"
-                                                   : "readwrite";
+HttpResponse RouteAccess::challenge(RequiredRight need, const HttpRequest& request) const {
+  const bool reads =
+      need == RequiredRight::Read || (need == RequiredRight::LogLevel && security_->readers);
+  const char* const part = need == RequiredRight::Framework ? "scheduler"
+                           : need == RequiredRight::Agent   ? "agent"
+                           : reads                          ? "readonly"
+                                                            : "readwrite";
   const std::string realm =
       std::string(server_ == Server::Master ? "mesos-master-" : "mesos-agent-") + part;
   HttpResponse response =
@@ -53,7 +55,8 @@ HttpResponse RouteAccess::challenge(Need need, const HttpRequest& request) const
   return response;
 }
 
-std::optional<HttpResponse> RouteAccess::refusal(Need need, const HttpRequest& request) const {
+std::optional<HttpResponse> RouteAccess::refusal(RequiredRight need,
+                                                 const HttpRequest& request) const {
   if (request.principal || !requires_credential(need)) return std::nullopt;
   return challenge(need, request);
 }
@@ -62,7 +65,7 @@ std::optional<HttpResponse> RouteAccess::refusal(const Route& route,
                                                  const HttpRequest& request) const {
   const bool has_accounts = !security_->machine_folder.empty();
   if (request.principal || (has_accounts && route.admits(std::nullopt))) return std::nullopt;
-  const Need need = need_of(route, request);
+  const RequiredRight need = required_right(route, request);
   // If a client tried to log in for a services request and failed, refuse the request even if no
   // credential is required. Otherwise a mistyped secret would create a namespace that everyone can
   // change.
@@ -76,12 +79,13 @@ HttpServer::Admission RouteAccess::admission(const Route& route, const HttpReque
   // Only scheduler and services requests are refused before their body is read. For other requests,
   // a standby master first redirects to the leader, before it would ask for a credential.
   if (route.handler == Handler::Schedulers || route.handler == Handler::Services)
-    return {.refusal = refusal(route, head), .body = route.body_max};
+    return {.refusal = refusal(route, head), .body_bytes_max = route.body_max};
   // Only calls that change something have large bodies, so a client that may not make changes gets
   // the small limit.
   const bool may_be_long = route.server == Server::Agent || head.principal ||
-                           !requires_credential(Need::Change) || route.other == Need::OwnSecret;
-  return {.refusal = {}, .body = may_be_long ? route.body_max : kShortBodyMax};
+                           !requires_credential(RequiredRight::Change) ||
+                           route.non_get_right == RequiredRight::OwnSecret;
+  return {.refusal = {}, .body_bytes_max = may_be_long ? route.body_max : kShortBodyMax};
 }
 
 }  // namespace meseta::accounts

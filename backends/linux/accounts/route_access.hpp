@@ -27,22 +27,23 @@ class RouteAccess {
   // They return std::nullopt if the request may proceed.
   [[nodiscard]] std::optional<HttpResponse> refusal(const Route& route,
                                                     const HttpRequest& request) const;
-  [[nodiscard]] std::optional<HttpResponse> refusal(Need need, const HttpRequest& request) const;
+  [[nodiscard]] std::optional<HttpResponse> refusal(RequiredRight need,
+                                                    const HttpRequest& request) const;
 
   // Decides from the request's headers whether the server reads the body, and how large the body
   // may be.
   [[nodiscard]] HttpServer::Admission admission(const Route& route, const HttpRequest& head) const;
 
-  [[nodiscard]] bool requires_credential(Need need) const;
+  [[nodiscard]] bool requires_credential(RequiredRight need) const;
 
  private:
-  [[nodiscard]] HttpResponse challenge(Need need, const HttpRequest& request) const;
+  [[nodiscard]] HttpResponse challenge(RequiredRight need, const HttpRequest& request) const;
 
   const Security* security_;
   Server server_;
 };
 
 // Returns the right that the route requires for the method and the parameters of this request.
-[[nodiscard]] Need need_of(const Route& route, const HttpRequest& request);
+[[nodiscard]] RequiredRight required_right(const Route& route, const HttpRequest& request);
 
 }  // namespace meseta::accounts

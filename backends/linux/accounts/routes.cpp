@@ -186,7 +186,7 @@ bool Route::admits(std::optional<Role> role) const {
 std::span<const Route> all_routes() { return kRoutes; }
 
 const Route& find_route(Server server, std::string_view request_path) {
-  const std::string_view path = route_of(request_path);
+  const std::string_view path = canonical_path(request_path);
   const bool names_agent = server == kAgent || request_path.starts_with("/slave(");
   const Route* row = names_agent ? find_for_server(kAgent, path) : nullptr;
   if (row == nullptr && server == kMaster) row = find_for_server(kMaster, path);
@@ -197,7 +197,7 @@ const Route& find_route(Server server, std::string_view request_path) {
   return names_agent ? kUnknownOfAgent : kUnknownOfMaster;
 }
 
-std::string_view route_of(std::string_view request_path) {
+std::string_view canonical_path(std::string_view request_path) {
   std::string_view path = request_path;
   if (path.starts_with("/master/") || path.starts_with("/slave(")) {
     path.remove_prefix(std::min(path.find('/', 1), path.size()));
@@ -206,7 +206,7 @@ std::string_view route_of(std::string_view request_path) {
   return path;
 }
 
-std::string plain_path(std::string_view path) {
+std::string decode_path(std::string_view path) {
   constexpr std::size_t kEscapeBytes = 3;
   std::string plain;
   while (!path.empty()) {

@@ -1,7 +1,7 @@
 // Routes are the HTTP paths that masters and agents serve. One table lists, for each path, its
 // handler and who may request it.
 //
-// The daemon's authentication flags are applied to Route::get and Route::other (see
+// The daemon's authentication flags are applied to Route::get_right and Route::non_get_right (see
 // route_access.hpp). Accounts and --teams are checked against Route::roles.
 //
 // A path that has no row in the table is not served. After a request has passed the route's check,
@@ -38,7 +38,7 @@ enum class Handler : std::uint8_t {
 
 // The right that a request needs. The daemon's authentication flags determine which of these rights
 // require a credential; see RouteAccess::requires_credential().
-enum class Need : std::uint8_t {
+enum class RequiredRight : std::uint8_t {
   Nothing,
   Read,
   // Changes the cluster. This includes every way to end a task, except by the task's own framework.
@@ -63,8 +63,9 @@ struct Route {
   std::string_view path;  // The HTTP path. A `*` in the path matches any text.
   Server server = Server::Master;
   Handler handler = Handler::None;
-  Need get = Need::Read;    // The right that a GET request needs.
-  Need other = Need::Read;  // The right that a request with any method other than GET needs.
+  RequiredRight get_right = RequiredRight::Read;  // The right that a GET request needs.
+  RequiredRight non_get_right =
+      RequiredRight::Read;  // The right that a request with any method other than GET needs.
   // A bit mask of the account roles that may use this route. Admins may use every route.
   unsigned roles = 0;
   bool needs_leader = false;
@@ -86,11 +87,11 @@ struct Route {
 
 // Returns the canonical form of a request path, which handlers use. `/master/X` and `/slave(N)/X`
 // become `/X`, and trailing slashes are removed.
-[[nodiscard]] std::string_view route_of(std::string_view request_path);
+[[nodiscard]] std::string_view canonical_path(std::string_view request_path);
 
 // Decodes the percent-encoded characters in `path` that can occur in a route. Clients may encode
 // any character, as in `/slave%281%29`. All other characters stay encoded, so that the path keeps
 // its segments and is safe to use in a header.
-[[nodiscard]] std::string plain_path(std::string_view path);
+[[nodiscard]] std::string decode_path(std::string_view path);
 
 }  // namespace meseta::accounts

@@ -81,7 +81,7 @@ bool can_be_granted(const Rights& rights) {
 
 Result<void> check_access(const std::string& name, const Rights& rights, const TaskAccess& task) {
   if (rights.private_network && !task.in_private_network) {
-    return refuse(task.is_declared
+    return refuse(task.is_service_or_job
                       ? "an admin requires the private network; expected private_network: true in "
                         "the file, and no network: host"
                       : "an admin requires the private network, and this task does not use it; "
@@ -92,7 +92,7 @@ Result<void> check_access(const std::string& name, const Rights& rights, const T
   const std::vector<MissingGrant> missing = find_missing(rights, task, wanted);
   if (missing.empty()) return {};
   const std::string needs = missing.front().what + " needs a grant from an admin";
-  if (rights.by_flag) return refuse(needs + ": " + missing.front().key + " in --teams");
+  if (rights.from_teams_flag) return refuse(needs + ": " + missing.front().key + " in --teams");
   if (!can_be_granted(wanted)) return refuse(needs + ", but only --privileged covers such a name");
   return refuse(needs + ": `" + command_for(name, wanted) + "`");
 }

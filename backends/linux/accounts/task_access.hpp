@@ -16,7 +16,7 @@ namespace meseta::accounts {
 struct TaskAccess {
   bool in_private_network = false;
   // True if the task is a service or a job. Only these can ask for the private network.
-  bool is_declared = false;
+  bool is_service_or_job = false;
   Names users;       // The user of each process that runs without an image.
   Names host_paths;  // The paths of the machine that the task mounts, including devices.
   Names networks;    // The networks that the task joins, except standard networks such as `host`.

@@ -145,7 +145,7 @@ class LaunchLimiter {
 
 TaskAccess access_of(const services::TaskSpec& task, const std::string& user) {
   TaskAccess access{
-      .in_private_network = task.private_network, .is_declared = true, .uris = task.uris};
+      .in_private_network = task.private_network, .is_service_or_job = true, .uris = task.uris};
   const std::string& own_user = task.user.empty() ? user : task.user;
   if (task.image.empty()) access.users.push_back(own_user);
   for (const services::Companion* const one : services::companions_of(task)) {
@@ -170,7 +170,7 @@ TaskAccess access_of(const services::TaskSpec& task, const std::string& user) {
   return access;
 }
 
-void leave_out_ungranted_sysctls(const Rights& rights, services::ServiceSpec& spec) {
+void drop_ungranted_sysctls(const Rights& rights, services::ServiceSpec& spec) {
   std::string names;
   std::erase_if(spec.task.container.sysctls, [&](const services::ContainerSettings::Pair& one) {
     if (is_unlimited(rights) || services::is_harmless_sysctl(one.name)) return false;

@@ -26,7 +26,7 @@ namespace meseta::accounts {
 [[nodiscard]] TaskAccess access_of(const services::TaskSpec& task, const std::string& user);
 // Removes from `spec` the sysctls that check_access() would refuse, and adds a warning instead.
 // Earlier releases ignored the sysctls in Compose files, and such files must still deploy.
-void leave_out_ungranted_sysctls(const Rights& rights, services::ServiceSpec& spec);
+void drop_ungranted_sysctls(const Rights& rights, services::ServiceSpec& spec);
 
 // Checks the tasks that `operations` launch, and marks them as confined. A refused task is turned
 // into an invalid task: it has no resources, and its payload holds the reason. `account` is the

@@ -12,17 +12,17 @@ namespace {
 class TeamPolicy final : public AuthorizationPolicy {
  public:
   TeamPolicy(std::shared_ptr<const Accounts> teams, std::shared_ptr<const AuthorizationPolicy> also)
-      : teams_(std::move(teams)), also_(std::move(also)) {}
+      : teams_(std::move(teams)), extra_policy_(std::move(also)) {}
 
   [[nodiscard]] Result<bool> permits(const AccessRequest& request) const override {
     const bool is_team = request.principal && teams_->find(*request.principal) != nullptr;
     if (is_team && !accounts::permits(*teams_, request)) return false;
-    return also_ ? also_->permits(request) : true;
+    return extra_policy_ ? extra_policy_->permits(request) : true;
   }
 
  private:
   const std::shared_ptr<const Accounts> teams_;
-  const std::shared_ptr<const AuthorizationPolicy> also_;
+  const std::shared_ptr<const AuthorizationPolicy> extra_policy_;
 };
 
 }  // namespace

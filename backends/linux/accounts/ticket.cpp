@@ -23,20 +23,20 @@ Result<std::string> ticket_header(const Ticket& ticket, const Authority& authori
   json.key("role").text(name_of(ticket.role));
   write_names("owners", ticket.owners, json);
   json.key("server").text(ticket.server);
-  json.key("ends").fixed(ticket.ends, 0);
+  json.key("ends").fixed(ticket.expires_at, 0);
   if (ticket.private_network) json.key("private_network").boolean(true);
   json.close();
-  const std::string content = std::string(kTicketPrefix) + to_word(text);
+  const std::string content = std::string(kTicketPrefix) + encode_base64url(text);
   const auto signature = authority.sign(content);
   TRY(signature);
-  return "Bearer " + content + "." + to_word(*signature);
+  return "Bearer " + content + "." + encode_base64url(*signature);
 }
 
 Result<std::string> authority_header(const Authority& authority, std::int64_t now) {
   return ticket_header({.principal = std::string(kAuthorityPrincipal),
                         .role = Role::Admin,
                         .server = Ticket::kForMasters,
-                        .ends = now + Ticket::kSeconds},
+                        .expires_at = now + Ticket::kLifetimeSeconds},
                        authority);
 }
 
@@ -44,11 +44,12 @@ Result<Ticket> TicketReader::read(std::string_view bearer, std::int64_t now) con
   const std::size_t dot = bearer.find('.', kTicketPrefix.size());
   if (!bearer.starts_with(kTicketPrefix) || dot == std::string_view::npos ||
       !is_signed(authority, bearer.substr(0, dot),
-                 from_word(bearer.substr(dot + 1)).value_or(""))) {
+                 decode_base64url(bearer.substr(dot + 1)).value_or(""))) {
     return refuse("The ticket was not issued by this cluster");
   }
   const std::string text =
-      from_word(bearer.substr(kTicketPrefix.size(), dot - kTicketPrefix.size())).value_or("");
+      decode_base64url(bearer.substr(kTicketPrefix.size(), dot - kTicketPrefix.size()))
+          .value_or("");
   simdjson::dom::parser parser;
   Json page;
   const bool parsed = parser.parse(text).get(page) == simdjson::SUCCESS;
@@ -59,8 +60,8 @@ Result<Ticket> TicketReader::read(std::string_view bearer, std::int64_t now) con
       texts_in(page, "owners"),       text_in(page, "server"), integer_in(page, "ends").value_or(0),
       is_set(page, "private_network")};
   if (ticket.server != server) return refuse("The ticket is for " + ticket.server);
-  if (ticket.ends <= now) {
-    return refuse("The ticket expired " + std::to_string(now - ticket.ends) +
+  if (ticket.expires_at <= now) {
+    return refuse("The ticket expired " + std::to_string(now - ticket.expires_at) +
                   " s ago; if it is new, the clocks of this machine and the leader differ");
   }
   return ticket;

@@ -14,7 +14,7 @@
 namespace meseta::accounts {
 
 struct Ticket {
-  static constexpr std::int64_t kSeconds = 300;
+  static constexpr std::int64_t kLifetimeSeconds = 300;
   static constexpr const char* kForMasters = "masters";
 
   std::string principal;
@@ -25,7 +25,7 @@ struct Ticket {
   Names owners;
   // The server that accepts this ticket: the IP:PORT of an agent, or kForMasters.
   std::string server;
-  std::int64_t ends = 0;
+  std::int64_t expires_at = 0;
   // True if all tasks of the holder's team must run in the private network.
   bool private_network = false;
 

@@ -65,7 +65,7 @@ std::string unpacked_address(std::string_view bytes) {
 
 }  // namespace
 
-std::string to_word(std::string_view bytes) {
+std::string encode_base64url(std::string_view bytes) {
   std::string word = to_base64(bytes);
   std::ranges::replace(word, '+', '-');
   std::ranges::replace(word, '/', '_');
@@ -73,7 +73,7 @@ std::string to_word(std::string_view bytes) {
   return word;
 }
 
-std::optional<std::string> from_word(std::string_view word) {
+std::optional<std::string> decode_base64url(std::string_view word) {
   std::string text(word);
   std::ranges::replace(text, '-', '+');
   std::ranges::replace(text, '_', '/');
@@ -90,7 +90,7 @@ std::string to_text(const Token& token) {
   std::string bytes{static_cast<char>(token.kind), static_cast<char>(token.masters.size())};
   for (const std::string& master : token.masters) bytes += packed_address(master);
   bytes += from_hex(token.fingerprint) + from_hex(token.secret);
-  return std::string(Token::kPrefix) + to_word(bytes + token_checksum(bytes));
+  return std::string(Token::kPrefix) + encode_base64url(bytes + token_checksum(bytes));
 }
 
 Result<Token> parse_token(std::string_view text) {
@@ -100,7 +100,7 @@ Result<Token> parse_token(std::string_view text) {
   std::erase_if(word, [](unsigned char c) { return c <= ' ' || c > '~' || c == '"' || c == '\''; });
   if (!word.starts_with(Token::kPrefix))
     return refuse("expected a token, which begins with " + std::string(Token::kPrefix));
-  const std::string bytes = from_word(word.substr(Token::kPrefix.size())).value_or("");
+  const std::string bytes = decode_base64url(word.substr(Token::kPrefix.size())).value_or("");
   const std::size_t masters = bytes.size() < kTokenHeadBytes ? 0 : bytes[1] & 0xFF;
   const std::size_t end =
       kTokenHeadBytes + masters * kTokenAddressBytes + kFingerprintBytes + Token::kSecretBytes;

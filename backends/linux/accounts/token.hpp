@@ -36,7 +36,7 @@ struct Token {
 [[nodiscard]] Result<Token> parse_token(std::string_view text);
 
 // Encodes `bytes` in base64url (RFC 4648), without padding.
-[[nodiscard]] std::string to_word(std::string_view bytes);
-[[nodiscard]] std::optional<std::string> from_word(std::string_view word);
+[[nodiscard]] std::string encode_base64url(std::string_view bytes);
+[[nodiscard]] std::optional<std::string> decode_base64url(std::string_view word);
 
 }  // namespace meseta::accounts

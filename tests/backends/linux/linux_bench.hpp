@@ -32,7 +32,7 @@ class LinuxBench {
   NodeId join() { return join_in(new_folder()); }
   NodeId join_master() {
     const NodeId node = add(root_);
-    store_.join(node, registry_);
+    store_.add_node(node, registry_);
     return node;
   }
   NodeId restart(NodeId node) {
@@ -43,12 +43,12 @@ class LinuxBench {
   void crash(NodeId node) {
     close_sessions(node);
     launcher_.remove_agent(node);
-    store_.leave(node);
+    store_.remove_node(node);
     reactor_.loop().remove(node);
   }
   void elect(NodeId master, Epoch epoch) {
     ASSERT_EQ(*registry_->raise_epoch(), epoch);
-    store_.elect(master, epoch);
+    store_.set_leader(master, epoch);
   }
 
   // The reactor gets some turns at the end, also if this process had no processor until then.
@@ -124,7 +124,7 @@ class LinuxBench {
   NodeId join_in(const std::string& folder) {
     const NodeId node = add(folder);
     logs_[node] = *RecordLog::open(folder + "/records.db");
-    store_.join(node, logs_[node]);
+    store_.add_node(node, logs_[node]);
     EXPECT_TRUE(launcher_.add_agent(node, folder, {}).has_value());
     return node;
   }

@@ -32,7 +32,8 @@ Result<std::string> show_accounts(MasterQuery& master, const Flags& flags) {
   TableRows secrets{{"ID", "KIND", "FOR", "DETAIL"}};
   for (const Json account : list_in(*page, "accounts")) {
     const std::string name = text_in(account, "name");
-    all.push_back({name, accounts::rights_in(account).map(accounts::described).value_or("?")});
+    all.push_back(
+        {name, accounts::rights_in(account).map(accounts::describe_rights).value_or("?")});
     if (json_at(account, "limit")) all.back().back() += "; " + limit_and_use(account);
     for (const Json login : list_in(account, "logins")) {
       secrets.push_back({text_in(login, "id"), "login", name,

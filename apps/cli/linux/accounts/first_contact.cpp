@@ -19,7 +19,7 @@ constexpr Duration kContactTimeout = seconds(5);
 Result<FirstContact> contact_master(const std::string& address, const std::string& fingerprint) {
   const auto tls = Tls::load({.verify_server = false});
   TRY(tls);
-  const auto client = HttpClient::of(address, {.tls = *tls}, {.answer = kContactTimeout});
+  const auto client = HttpClient::create(address, {.tls = *tls}, {.answer = kContactTimeout});
   TRY(client);
   const auto answer = client->ask({.method = "GET", .path = "/authority"});
   TRY(answer);

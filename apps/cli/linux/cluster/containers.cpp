@@ -77,7 +77,7 @@ Result<ContainerQuery> container_query(const Flags& flags) {
   const auto timeout = request_timeout(flags);
   TRY(timeout);
   const auto with_ticket = [&](const MasterQuery& master) { return master.agent_at(address); };
-  auto client = login_in(flags).empty() ? HttpClient::of(address, *caller, {.answer = *timeout})
+  auto client = login_in(flags).empty() ? HttpClient::create(address, *caller, {.answer = *timeout})
                                         : MasterQuery::of(flags).and_then(with_ticket);
   if (!client) return refuse("--agent: " + client.error().message);
   return ContainerQuery{*std::move(client), "/" + process + "/containers"};

@@ -61,7 +61,8 @@ Result<void> check_only_agent(MasterQuery& master, const std::string& hostname) 
   std::set<std::string> ids;
   for (const char* const list : {"slaves", "recovered_slaves", "unreachable_slaves"}) {
     for (const Json entry : list_in(*page, list)) {
-      if (same_name(text_in(entry, "hostname"), hostname)) ids.insert(text_in(entry, "id"));
+      if (equals_ignoring_case(text_in(entry, "hostname"), hostname))
+        ids.insert(text_in(entry, "id"));
     }
   }
   if (ids.size() <= 1) return {};

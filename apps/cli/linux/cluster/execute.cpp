@@ -287,7 +287,8 @@ Result<int> run_in_cluster(const Flags& flags, const api::DescribedTask& task,
   auto masters = MasterQuery::of(flags);
   TRY(masters);
   if (const std::string source = flags.source("master"); !source.empty()) {
-    complain("using the cluster at " + masters->finder()->shown() + ", which is set by " + source);
+    complain("using the cluster at " + masters->finder()->display_text() + ", which is set by " +
+             source);
   }
   return run_task(std::move(masters), task, std::move(options));
 }

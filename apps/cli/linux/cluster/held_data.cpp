@@ -89,7 +89,7 @@ Loss loss_of_agent(const MasterQuery& master, const KnownAgent& agent, const std
     if (can_move) loss.alternative = advice_to_move_data(agent.hostname);
   }
   if (!loss.data.empty())
-    loss.way_back = way_back_to_data(master.copy().get("/machines").has_value());
+    loss.way_back = data_recovery_advice(master.copy().get("/machines").has_value());
   return loss;
 }
 

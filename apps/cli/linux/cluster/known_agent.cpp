@@ -18,7 +18,7 @@ std::vector<KnownAgent> agents_named(Json page, std::string_view name) {
     for (const Json entry : list_in(page, list)) {
       const KnownAgent agent{text_in(entry, "id"), text_in(entry, "hostname"), entry};
       if (agent.id == name) return {agent};
-      if (!same_name(agent.hostname, name)) continue;
+      if (!equals_ignoring_case(agent.hostname, name)) continue;
       (is_connected(entry) ? connected : others).push_back(agent);
     }
   }

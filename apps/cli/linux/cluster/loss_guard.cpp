@@ -27,7 +27,7 @@ bool agrees(const std::string& question) {
   std::cerr << without_controls(question) << " [y/N] ";
   std::string answer;
   std::getline(std::cin, answer);
-  return same_name(answer, "y") || same_name(answer, "yes");
+  return equals_ignoring_case(answer, "y") || equals_ignoring_case(answer, "yes");
 }
 
 }  // namespace

@@ -92,7 +92,7 @@ struct AgentAddress {
   [[nodiscard]] bool is_on(Json machine) const {
     const std::string name = text_in(machine, "hostname");
     const std::string ip = text_in(machine, "ip");
-    return (name.empty() || same_name(name, hostname)) &&
+    return (name.empty() || equals_ignoring_case(name, hostname)) &&
            (ip.empty() || pid.find("@" + ip + ":") != std::string::npos);
   }
 };
@@ -134,7 +134,8 @@ Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
     std::vector<std::string> others;
     for (const Json machine : list_in(window, "machine_ids")) {
       const auto is_its = [&](const std::string& name) {
-        return same_name(name, text_in(machine, "hostname")) || name == text_in(machine, "ip");
+        return equals_ignoring_case(name, text_in(machine, "hostname")) ||
+               name == text_in(machine, "ip");
       };
       const bool named = std::any_of(names->begin(), names->end(), is_its);
       (named ? split.named : others).push_back(simdjson::minify(machine));

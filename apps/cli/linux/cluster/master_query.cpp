@@ -50,7 +50,7 @@ std::string first_line_of(const std::string& text) {
 }
 
 HttpClient roomy(HttpClient client) {
-  client.allow_bytes(kAnswerBytesMax);
+  client.set_bytes_max(kAnswerBytesMax);
   return client;
 }
 
@@ -58,11 +58,11 @@ HttpClient roomy(HttpClient client) {
 // timeouts.
 HttpClient timed_client(const std::shared_ptr<MasterFinder>& finder, const std::string& leader,
                         HttpClient::Timeouts timeouts) {
-  auto client = HttpClient::of(leader, finder->options().caller, timeouts);
+  auto client = HttpClient::create(leader, finder->options().caller, timeouts);
   CHECK(client.has_value());
-  if (finder->has_choice()) {
-    client->give_up_if(
-        [finder](const std::string& silent) { return !finder->rival_of(silent).empty(); });
+  if (finder->has_other_masters()) {
+    client->abandon_if(
+        [finder](const std::string& silent) { return !finder->find_other_leader(silent).empty(); });
   }
   return roomy(*std::move(client));
 }
@@ -116,7 +116,7 @@ class AgentTickets {
 
   [[nodiscard]] ErrorOr<std::string> header() {
     const std::scoped_lock lock(mutex_);
-    if (!header_.empty() && age_.elapsed() < seconds(accounts::Ticket::kSeconds / 2))
+    if (!header_.empty() && age_.elapsed() < seconds(accounts::Ticket::kLifetimeSeconds / 2))
       return header_;
     const auto page =
         master_.call("/accounts/ticket", json_object({{"agent", json_quoted(agent_)}}));
@@ -254,7 +254,7 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
   for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
     const Duration left = std::max(timeout - watch.elapsed(), std::min(timeout, kLastSearch));
     const auto leader = leader_.empty() ? finder_->leader(left) : std::exchange(leader_, "");
-    MasterFinder::Miss miss = leader ? MasterFinder::Miss() : leader.error();
+    MasterFinder::NoLeader miss = leader ? MasterFinder::NoLeader() : leader.error();
     ErrorKind kind = ErrorKind::Other;
     if (leader) {
       // Set leader_ before the attempt, which may use it to create its own client.
@@ -273,7 +273,7 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
       if (!answer) kind = answer.error().kind;
       // Treat a redirect as a sign of an election too, because a standby can still redirect to the
       // previous leader.
-      miss.electing = answer || finder_->has_choice() || kind == ErrorKind::Misdirected;
+      miss.electing = answer || finder_->has_other_masters() || kind == ErrorKind::Misdirected;
     }
     const std::string error = first_line_of(miss.message);
     // Do not retry even after status 503. A master that loses its leadership also answers with 503,
@@ -390,7 +390,7 @@ Result<std::unique_ptr<RecordStream>> MasterQuery::subscribe(bool with_state) {
   TRY(read("GET_MASTER"));  // This call only serves to find a master that responds.
   HttpRequest request = operator_call("SUBSCRIBE");
   if (!with_state) request.query = "state=false";
-  auto stream = (with_state ? client_for_state(finder_, leader_) : client()).listen(request);
+  auto stream = (with_state ? client_for_state(finder_, leader_) : client()).subscribe(request);
   if (!stream) return refuse("cannot subscribe: " + first_line_of(stream.error().message));
   return stream;
 }
@@ -455,7 +455,7 @@ Result<HttpClient> MasterQuery::agent_at(const std::string& address) const {
                 .ticket = [tickets] { return tickets->header().value_or(""); }};
     }
   }
-  return HttpClient::of(address, caller, {.answer = finder_->options().timeout});
+  return HttpClient::create(address, caller, {.answer = finder_->options().timeout});
 }
 
 int print_page(const Flags& flags, const std::string& path, const std::string& query,

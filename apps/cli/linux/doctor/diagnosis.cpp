@@ -195,7 +195,7 @@ class Examination {
           "free space for the registry, which is not measured (with ZooKeeper, this needs "
           "4lw.commands.whitelist=dirs)");
     }
-    if (*bytes > *quota * EtcdRoom::kShareMax) {
+    if (*bytes > *quota * EtcdUsage::kUsedFractionMax) {
       add("store_room", one.name,
           "etcd has used " + readable_bytes(*bytes) + " of " + readable_bytes(*quota) +
               "; when it is full, no master can lead",

@@ -199,7 +199,7 @@ class ClusterSurvey {
     Caller caller = master_.finder()->options().caller;
     if (!daemon.is_master)
       TRY(master_.agent_at(address).map([&](const HttpClient& agent) { caller = agent.caller(); }));
-    const auto client = HttpClient::of(address, caller, {.answer = kDoctorPatience});
+    const auto client = HttpClient::create(address, caller, {.answer = kDoctorPatience});
     TRY(client);
     simdjson::dom::parser parser;
     const auto version = page_at(*client, "/version", parser);

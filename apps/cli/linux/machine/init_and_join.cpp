@@ -60,7 +60,7 @@ class MachineSetUp {
   [[nodiscard]] MachineStart steps() { return {flags_, folder_, record_, *daemons_}; }
 
   [[nodiscard]] bool moves() const {
-    return flags_.get("ip").value_or(record_.place.ip) != record_.place.ip;
+    return flags_.get("ip").value_or(record_.machine.ip) != record_.machine.ip;
   }
 
   [[nodiscard]] bool has_master() const {
@@ -168,7 +168,7 @@ class MachineSetUp {
                     "; the tasks in its work_dir keep running: run this command again");
     // Do not roll back, because that would delete the keys. Nobody could then use the registry in
     // the store, and no other cluster could use its path.
-    if (is_init_ && record_.store == accounts::StoreKind::Given && folder_.has("master/work"))
+    if (is_init_ && record_.store == accounts::StoreKind::External && folder_.has("master/work"))
       return refuse(text.error().message +
                     "; the store has its registry now: run this command again");
     // A machine has a certificate only if it has joined, and must then leave the cluster. A voting

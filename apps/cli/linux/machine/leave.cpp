@@ -45,7 +45,7 @@ Result<void> remove_own_member(const accounts::MachineFolder& folder,
   // An etcd member that was removed has exited, so no answer means that nothing is left to do.
   if (!members) return {};
   for (const accounts::EtcdMember::Entry& member : *members) {
-    if (member.peer_url != record.place.peer_url()) continue;
+    if (member.peer_url != record.machine.peer_url()) continue;
     if (const auto removed = etcd->remove(member); !removed) {
       return refuse("cannot remove this member from etcd: " + removed.error().message +
                     "; if another master is down, start or remove that one first");
@@ -66,8 +66,8 @@ Standing standing_of(const accounts::MachineFolder& folder, const accounts::Mach
   const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
   if (!known || known->find(accounts::machine_principal(record.name)) == nullptr ||
       known->masters().size() != 1) {
-    const bool is_elsewhere =
-        record.is_master ? !is_own_ip(record.place.ip) : accounts::has_lost_address(folder, record);
+    const bool is_elsewhere = record.is_master ? !is_own_ip(record.machine.ip)
+                                               : accounts::has_lost_address(folder, record);
     return is_elsewhere ? Standing::MaybeCopy : Standing::OneOfSeveral;
   }
   const bool has_agents = std::ranges::any_of(known->all, [](const auto& entry) {
@@ -126,7 +126,7 @@ Result<std::string> leave_cluster(const Flags& flags) {
   if (standing == Standing::LastMaster && !flags.has("force"))
     return refuse(std::string(kLastMasterText) + kForceAdvice);
   if (standing == Standing::MaybeCopy && record->is_master && !flags.has("force")) {
-    return refuse(record->place.ip +
+    return refuse(record->machine.ip +
                   " is not an address of this machine, so the machine may be a copy of " +
                   record->name + "; if it is the original, first run `meseta join --ip ADDRESS`" +
                   kForceAdvice);
@@ -138,7 +138,7 @@ Result<std::string> leave_cluster(const Flags& flags) {
   // `sudo meseta init` also logged in the user who ran sudo, so log that user out.
   if (const char* const user = std::getenv("SUDO_USER"); user != nullptr && ends.value_or(false)) {
     static_cast<void>(run_program(
-        {.words = {own_program(), "logout", "admin@" + record->place.ip}, .user = user}));
+        {.arguments = {own_program(), "logout", "admin@" + record->machine.ip}, .user = user}));
   }
   if (record->has_units) unit_daemons(*folder)->stop();
   TRY(stop_foreground(*folder));

@@ -81,7 +81,7 @@ std::string socket_of_engine() {
   std::string socket = named != nullptr && std::string_view(named).starts_with("unix://")
                            ? std::string(named).substr(std::strlen("unix://"))
                            : kEngineSocket;
-  const auto engine = HttpClient::of("unix://" + socket, {}, {.answer = seconds(2)});
+  const auto engine = HttpClient::create("unix://" + socket, {}, {.answer = seconds(2)});
   if (!engine || !Containerizers::check_programs("docker", path_of_init())) return "";
   const auto answer = engine->ask({.method = "GET", .path = "/_ping"});
   return answer && answer->status == 200 ? socket : "";
@@ -124,7 +124,7 @@ Result<void> make_machine_folders(const MachineFolder& folder, const MachineReco
 
 Result<void> make_cluster_keys(const Flags& flags, const MachineFolder& folder,
                                const MachineRecord& record) {
-  if (record.store == accounts::StoreKind::Given) TRY(keep_given_store(flags, folder));
+  if (record.store == accounts::StoreKind::External) TRY(keep_given_store(flags, folder));
   TRY(make_authority(folder, "cluster", "ca.pem", "master/ca.key"));
   if (record.has_etcd())
     TRY(make_authority(folder, "store", "master/store-ca.pem", "master/store-ca.key"));
@@ -142,7 +142,7 @@ Result<void> write_daemon_settings(const Flags& flags, const MachineFolder& fold
     TRY(write_once(folder, "master/master.yaml",
                    settings_of("master", folder, record) + private_range_setting(private_range)));
   }
-  if (!record.place.has_agent || folder.has("agent/agent.yaml")) return {};
+  if (!record.machine.has_agent || folder.has("agent/agent.yaml")) return {};
   return folder.write("agent/agent.yaml", agent_settings(flags, folder, record));
 }
 
@@ -202,7 +202,7 @@ std::string etcd_settings(const MachineFolder& folder, const MachineRecord& reco
                    {"key-file", json_quoted(folder.file("master/store.key"))},
                    {"trusted-ca-file", json_quoted(folder.file("master/store-ca.pem"))},
                    {"client-cert-auth", "true"}});
-  const std::string own = record.place.peer_url();
+  const std::string own = record.machine.peer_url();
   const std::string cluster = accounts::hash_of(folder.read("master/store-ca.pem").value_or(""));
   return setting_line("name", record.name) + setting_line("data-dir", folder.file("master/etcd")) +
          setting_line("listen-client-urls", "https://" + record.etcd_address()) +

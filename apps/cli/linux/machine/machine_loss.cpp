@@ -28,7 +28,7 @@ std::set<std::filesystem::path> entries_of_folder(const std::filesystem::path& f
 // cluster cannot be asked.
 std::vector<HeldData> data_of_machine(const accounts::MachineFolder& folder,
                                       const accounts::MachineRecord& record) {
-  if (!record.place.has_agent || !folder.has("master/accounts.json")) return {};
+  if (!record.machine.has_agent || !folder.has("master/accounts.json")) return {};
   const auto master = masters_as_authority(folder, record);
   if (!master) return {};
   auto all =
@@ -60,7 +60,7 @@ Loss loss_of_leaving(const accounts::MachineFolder& folder, const accounts::Mach
     loss.evident.emplace_back("the use of any volumes in the work_dir that you configured");
   if (!is_last_master) {
     loss.alternative = advice_to_move_data(record.name);
-    if (!deletes) loss.way_back = way_back_to_data(true);
+    if (!deletes) loss.way_back = data_recovery_advice(true);
   } else if (deletes) {
     loss.data.emplace_back("the cluster's registry, its backups, and the secrets key");
     loss.alternative = "Without --delete-data, these files stay in " + folder.path() + ".";

@@ -66,9 +66,9 @@ Result<std::string> planned_ip(const Flags& flags, const std::optional<Invited>&
 
 accounts::StoreKind planned_store(const Flags& flags, const std::optional<Invited>& invited) {
   if (invited) return invited->contact.store;
-  if (flags.has("store")) return accounts::StoreKind::Given;
+  if (flags.has("store")) return accounts::StoreKind::External;
   const bool has_client =
-      Coordinator::of({.url = {.kind = StoreUrl::Kind::Etcd, .servers = {"localhost:1"}}})
+      Coordinator::create({.url = {.kind = StoreUrl::Kind::Etcd, .servers = {"localhost:1"}}})
           .has_value();
   return has_client && !installed_program("etcd").empty() ? accounts::StoreKind::OwnEtcd
                                                           : accounts::StoreKind::Folder;
@@ -141,12 +141,13 @@ Result<accounts::MachineRecord> plan_machine(const Flags& flags,
   TRY(ip);
   const auto port = parse_number("--port", flags.get("port").value_or("5050"), 1, kFirstPortMax);
   TRY(port);
-  record.place = {*ip, static_cast<std::uint16_t>(*port), !flags.has("no-agent")};
-  record.masters = invited ? invited->token.masters : std::vector{record.place.master_address()};
-  if (!record.is_master && !record.place.has_agent)
+  record.machine = {*ip, static_cast<std::uint16_t>(*port), !flags.has("no-agent")};
+  record.masters = invited ? invited->token.masters : std::vector{record.machine.master_address()};
+  if (!record.is_master && !record.machine.has_agent)
     return refuse("--no-agent needs a token for a master");
   for (const std::string name : {"attributes", "resources"}) {
-    if (flags.has(name) && !record.place.has_agent) return refuse("--" + name + " needs an agent");
+    if (flags.has(name) && !record.machine.has_agent)
+      return refuse("--" + name + " needs an agent");
   }
   if (invited) TRY(invited->contact.check_clock(kMachineClockSecondsMax));
   if (record.has_etcd() && installed_program("etcd").empty())
@@ -161,21 +162,21 @@ Result<void> check_same_machine(const Flags& flags, const accounts::MachineFolde
                   "; to change that, run `meseta leave` first");
   };
   for (const auto& [name, value] : {std::pair{"hostname", record.name},
-                                    {"ip", record.place.ip},
-                                    {"port", std::to_string(record.place.port)}}) {
+                                    {"ip", record.machine.ip},
+                                    {"port", std::to_string(record.machine.port)}}) {
     if (flags.get(name).value_or(value) != value &&
         !(name == std::string_view("ip") && record.complete))
       return differs("with --" + std::string(name) + " " + value);
   }
   if (flags.has("ip")) {
     TRY(planned_ip(flags, std::nullopt, record.is_master));
-  } else if (record.is_master && !is_own_ip(record.place.ip)) {
-    return refuse(record.place.ip + " is no longer an address of this machine; add --ip " +
+  } else if (record.is_master && !is_own_ip(record.machine.ip)) {
+    return refuse(record.machine.ip + " is no longer an address of this machine; add --ip " +
                   planned_ip(flags, std::nullopt, true).value_or("ADDRESS") +
                   ", or another of its addresses");
   }
-  if (flags.has("no-agent") && record.place.has_agent) return differs("with an agent");
-  if (flags.has("store") && record.store != accounts::StoreKind::Given)
+  if (flags.has("no-agent") && record.machine.has_agent) return differs("with an agent");
+  if (flags.has("store") && record.store != accounts::StoreKind::External)
     return differs("without --store");
   if (flags.has("foreground") && record.has_units) return differs("with systemd units");
   return check_same_files(flags, folder);
@@ -189,16 +190,16 @@ Result<void> check_installed_etcd(const std::string& cluster_version) {
 }
 
 std::string listening_ip(const accounts::MachineRecord& record) {
-  return record.place.ip.starts_with("127.") ? record.place.ip : "0.0.0.0";
+  return record.machine.ip.starts_with("127.") ? record.machine.ip : "0.0.0.0";
 }
 
 Result<void> check_free_ports(const accounts::MachineRecord& record) {
   const std::array<const char*, accounts::Machine::kPorts> users{
-      record.is_master ? "the master" : nullptr, record.place.has_agent ? "the agent" : nullptr,
+      record.is_master ? "the master" : nullptr, record.machine.has_agent ? "the agent" : nullptr,
       record.has_etcd() ? "etcd" : nullptr, record.has_etcd() ? "etcd" : nullptr};
   for (int offset = 0; offset < accounts::Machine::kPorts; ++offset) {
     if (users.at(offset) == nullptr) continue;
-    const int port = record.place.port + offset;
+    const int port = record.machine.port + offset;
     const std::string ip = offset == 2 ? "127.0.0.1" : listening_ip(record);
     int error = try_to_listen(ip, port);
     for (int tries = 1; error == EADDRINUSE && tries < kPortTries; ++tries) {

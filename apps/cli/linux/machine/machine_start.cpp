@@ -48,7 +48,7 @@ accounts::Names known_masters(const accounts::MachineFolder& folder,
   const auto copy = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
   accounts::Names masters = copy ? notice_of(*copy).masters : accounts::Names();
   if (masters.empty()) return folder.masters(record);
-  const std::string own = record.place.master_address();
+  const std::string own = record.machine.master_address();
   if (!accounts::has_name(masters, own)) masters.insert(masters.begin(), own);
   return masters;
 }
@@ -57,7 +57,7 @@ Result<void> check_page(const accounts::MachineFolder& folder, const std::string
                         const std::string& path) {
   const auto tls = Tls::load({.authorities = folder.file("ca.pem")});
   TRY(tls);
-  const auto client = HttpClient::of(address, {.tls = *tls}, {.answer = seconds(2)});
+  const auto client = HttpClient::create(address, {.tls = *tls}, {.answer = seconds(2)});
   TRY(client);
   const auto answer = client->ask({.method = "GET", .path = path});
   TRY(answer);
@@ -74,7 +74,7 @@ void await_listing(const accounts::MachineFolder& folder, const accounts::Machin
     const auto page = master->get("/masters");
     if (!page) return;
     for (const Json one : list_in(*page, "masters")) {
-      if (text_in(one, "address") == record.place.master_address()) return;
+      if (text_in(one, "address") == record.machine.master_address()) return;
     }
   }
 }
@@ -102,8 +102,8 @@ Result<MasterQuery> masters_as_machine(const accounts::MachineFolder& folder,
 
 bool is_copy_of_master(const accounts::MachineFolder& folder,
                        const accounts::MachineRecord& record) {
-  return record.is_master && !is_own_ip(record.place.ip) &&
-         check_page(folder, record.place.master_address(), "/health");
+  return record.is_master && !is_own_ip(record.machine.ip) &&
+         check_page(folder, record.machine.master_address(), "/health");
 }
 
 std::string copy_refusal(const accounts::MachineRecord& record) {
@@ -136,8 +136,8 @@ Result<void> MachineStart::await(Part part, const std::function<Result<void>()>&
 }
 
 Result<void> MachineStart::await_page(Part part, const std::string& path) const {
-  const std::string ip = listening_ip(record) == "0.0.0.0" ? "127.0.0.1" : record.place.ip;
-  const int port = record.place.port + (part == Part::Agent ? 1 : 0);
+  const std::string ip = listening_ip(record) == "0.0.0.0" ? "127.0.0.1" : record.machine.ip;
+  const int port = record.machine.port + (part == Part::Agent ? 1 : 0);
   return await(part, [&] { return check_page(folder, ip + ":" + std::to_string(port), path); });
 }
 
@@ -172,7 +172,7 @@ Result<void> MachineStart::enroll(const std::string& token_secret) const {
   json.key("secret").text(text_in(credential, "secret"));
   json.key("name").text(record.name);
   json.key("public_key").text(*key);
-  write_machine(record.place, json);
+  write_machine(record.machine, json);
   json.close();
   auto master = masters_as_machine(folder, record);
   TRY(master);
@@ -202,7 +202,7 @@ Result<void> MachineStart::become_voter() const {
     if (state != "learner") continue;
     if (obstacle.empty()) {
       obstacle = "it has not reached the other members, or they cannot reach " +
-                 record.place.peer_url() + "; on each master, open the master's port + 3";
+                 record.machine.peer_url() + "; on each master, open the master's port + 3";
     }
     if (folder.has("master/etcd.yaml")) {
       TRY(daemons.check(Part::Etcd));
@@ -210,7 +210,7 @@ Result<void> MachineStart::become_voter() const {
     }
     accounts::Names members;
     for (const auto& [url, name] : members_in(*step, "members"))
-      members.push_back((url == record.place.peer_url() ? record.name : value_text(name)) + "=" +
+      members.push_back((url == record.machine.peer_url() ? record.name : value_text(name)) + "=" +
                         url);
     TRY(folder.write("master/etcd.yaml",
                      etcd_settings(folder, record, {join_texts(members, ",")})));
@@ -224,7 +224,7 @@ Result<void> MachineStart::become_voter() const {
 
 Result<void> MachineStart::finish() const {
   TRY(folder.save(record));
-  if (record.place.has_agent) TRY(daemons.start(Part::Agent));
+  if (record.machine.has_agent) TRY(daemons.start(Part::Agent));
   return await_work();
 }
 
@@ -292,7 +292,7 @@ Result<void> MachineStart::move_member() const {
     if (!members) return refuse(members.error().message);
     const auto own = std::ranges::find(*members, record.name, &accounts::EtcdMember::Entry::name);
     if (own == members->end()) return refuse("it is not a member of the etcd cluster");
-    const auto moved = etcd->set_peer_url(*own, record.place.peer_url());
+    const auto moved = etcd->set_peer_url(*own, record.machine.peer_url());
     return moved ? Result<void>() : refuse(moved.error().message);
   });
 }
@@ -307,10 +307,10 @@ Result<void> MachineStart::start_again() const {
   }
   if (moves) {
     TRY(await_page(Part::Master, "/readyz"));
-    TRY(claim_address(record.place));
+    TRY(claim_address(record.machine));
     ::unlink(folder.file(kMovingMark).c_str());
   }
-  return record.place.has_agent ? daemons.start(Part::Agent) : Result<void>();
+  return record.machine.has_agent ? daemons.start(Part::Agent) : Result<void>();
 }
 
 // Waits until the agent is ready. If the machine has lost its IP address, the agent registers a new
@@ -323,8 +323,8 @@ Result<void> MachineStart::await_agent() const {
   TRY(await(Part::Agent, [&]() -> Result<void> {
     const auto stored = folder.record();
     TRY(stored);
-    if (stored->place.ip == record.place.ip)
-      return refuse(record.place.ip + " is no longer an address of this machine");
+    if (stored->machine.ip == record.machine.ip)
+      return refuse(record.machine.ip + " is no longer an address of this machine");
     record = *stored;
     return {};
   }));
@@ -336,17 +336,17 @@ Result<void> MachineStart::await_agent() const {
 Result<void> MachineStart::await_work() const {
   if (record.has_etcd()) TRY(await_etcd());
   if (record.is_master) TRY(await_page(Part::Master, "/readyz"));
-  if (record.place.has_agent) TRY(await_agent());
+  if (record.machine.has_agent) TRY(await_agent());
   auto master = masters_as_machine(folder, record);
   TRY(master);
   if (record.is_master) TRY(master->call("/machines/reach", R"({"part": "master"})"));
   if (record.is_master) await_listing(folder, record);
-  if (!record.place.has_agent) return {};
+  if (!record.machine.has_agent) return {};
   const auto reached = master->call("/machines/reach", R"({"part": "agent"})");
   // An agent behind NAT legitimately uses an address that is not local, so report such an address
   // only if the leader cannot reach the agent.
-  if (!reached && master->status() == 400 && !is_own_ip(record.place.ip)) {
-    return refuse("the leader cannot reach this machine at " + record.place.ip +
+  if (!reached && master->status() == 400 && !is_own_ip(record.machine.ip)) {
+    return refuse("the leader cannot reach this machine at " + record.machine.ip +
                   ", which is not one of its addresses; specify a different --ip");
   }
   TRY(reached);
@@ -365,11 +365,11 @@ Result<void> MachineStart::claim_address(const accounts::Machine& place) const {
 }
 
 Result<void> MachineStart::move() const {
-  accounts::Machine place = record.place;
+  accounts::Machine place = record.machine;
   place.ip = flags.get("ip").value_or("");
   TRY(record.is_master ? folder.write(kMovingMark, "") : claim_address(place));
   daemons.stop();
-  record.place = place;
+  record.machine = place;
   return record.is_master ? folder.add_master(record, place.master_address()) : folder.save(record);
 }
 

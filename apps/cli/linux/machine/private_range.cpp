@@ -10,7 +10,7 @@ namespace {
 constexpr const char* kRangeFlag = "private-network-range";
 
 std::vector<private_network::UsedRange> ranges_used_by(const accounts::MachineRecord& record) {
-  std::vector<services::Ip> addresses{services::parse_ip(record.place.ip)};
+  std::vector<services::Ip> addresses{services::parse_ip(record.machine.ip)};
   for (const std::string& master : record.masters)
     addresses.push_back(services::parse_ip(master.substr(0, master.find(':'))));
   return private_network::used_ranges(addresses);
@@ -43,7 +43,7 @@ Result<std::string> plan_private_range(const Flags& flags, const accounts::Machi
 
 std::string overlap_report(const std::string& range, const accounts::MachineRecord& record) {
   const auto parsed = services::IpRange::parse(range);
-  if (!parsed || !record.place.has_agent) return "";
+  if (!parsed || !record.machine.has_agent) return "";
   const std::string overlap =
       private_network::overlap_with(*parsed, ranges_used_by(record), private_network::Overlap::Any);
   if (overlap.empty()) return "";

@@ -52,7 +52,7 @@ Result<std::string> log_admin_in(const accounts::MachineFolder& folder,
   const char* const caller = std::getenv("SUDO_USER");
   if (geteuid() != 0 || caller == nullptr || std::string_view(caller) == "root") return text;
   const auto also = request.send(*master).and_then([&](const std::string& word) {
-    return run_program({.words = {own_program(), "login", "-"}, .input = word, .user = caller});
+    return run_program({.arguments = {own_program(), "login", "-"}, .input = word, .user = caller});
   });
   if (!also)
     complain("warning: " + std::string(caller) + " is not logged in: " + also.error().message);
@@ -88,8 +88,8 @@ std::string missing_programs_text() {
 std::string machine_report(const accounts::MachineFolder& folder,
                            const accounts::MachineRecord& record) {
   accounts::Names parts;
-  if (record.is_master) parts.push_back("a master at https://" + record.place.master_address());
-  if (record.place.has_agent) {
+  if (record.is_master) parts.push_back("a master at https://" + record.machine.master_address());
+  if (record.machine.has_agent) {
     const std::string settings = folder.read("agent/agent.yaml").value_or("");
     parts.emplace_back(settings.find("docker,") == std::string::npos ? "an agent without Docker"
                                                                      : "an agent with Docker");
@@ -102,23 +102,23 @@ std::string machine_report(const accounts::MachineFolder& folder,
   }
   if (record.has_etcd() && !record.complete && has_two_members(folder, record))
     text += "With two masters, both stop working if either one fails. Add a third.\n";
-  if (record.place.has_agent && geteuid() != 0)
+  if (record.machine.has_agent && geteuid() != 0)
     text += "Without root, a task without an image runs as you, and can read the keys.\n";
-  if (record.place.has_agent && geteuid() == 0) text += missing_programs_text();
+  if (record.machine.has_agent && geteuid() == 0) text += missing_programs_text();
   return text;
 }
 
 void add_master_to_logins(const accounts::MachineFolder& folder,
                           const accounts::MachineRecord& record) {
   for (const std::string& login : logins_with_authority(folder.read("ca.pem").value_or("")))
-    static_cast<void>(add_master(login, record.place.master_address()));
+    static_cast<void>(add_master(login, record.machine.master_address()));
 }
 
 std::string moved_master_report(const accounts::MachineFolder& folder,
                                 const accounts::MachineRecord& record) {
   const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
   if (known && known->masters().size() > 1) return "";
-  const std::string flag = " --master " + record.place.master_address();
+  const std::string flag = " --master " + record.machine.master_address();
   return "There is no other master to announce the new address. Run `meseta join" + flag +
          "` on each other machine, and `meseta login" + flag + "` for each other login.\n";
 }

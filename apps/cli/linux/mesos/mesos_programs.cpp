@@ -104,7 +104,7 @@ std::string without_password(const std::string& name, const std::string& value) 
   const auto url = parse_store_url(value);
   if (!url || url->password.empty() || isatty(STDOUT_FILENO) == 0) return value;
   complain("warning: the login in --" + name + " is left out; redirect the output to get it");
-  return url->shown();
+  return url->display_text();
 }
 
 std::string config_text(const CommandLine& line, const Flags& flags) {

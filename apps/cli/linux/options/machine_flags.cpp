@@ -11,8 +11,8 @@ namespace {
 FlagValues master_values(const accounts::MachineFolder& folder,
                          const accounts::MachineRecord& record) {
   FlagValues values = store_values(folder, record);
-  values.insert({{"hostname", record.place.ip},
-                 {"port", std::to_string(record.place.port)},
+  values.insert({{"hostname", record.machine.ip},
+                 {"port", std::to_string(record.machine.port)},
                  {"ssl-cert-file", folder.file("master/master.pem")},
                  {"ssl-key-file", folder.file("master/master.key")},
                  {"secrets-key", folder.file("master/secrets.key")},
@@ -24,7 +24,7 @@ FlagValues master_values(const accounts::MachineFolder& folder,
 FlagValues agent_values(const accounts::MachineFolder& folder,
                         const accounts::MachineRecord& record) {
   return {{"hostname", record.name},
-          {"port", std::to_string(record.place.port + 1)},
+          {"port", std::to_string(record.machine.port + 1)},
           {"master", join_texts(folder.masters(record), ",")},
           {"credential", "file://" + folder.file("credential.json")},
           {"ssl-cert-file", folder.file("agent/agent.pem")},
@@ -69,14 +69,15 @@ Result<Flags> with_machine_flags(Flags flags, accounts::Server server) {
   const accounts::MachineFolder folder(*path);
   const bool is_master = server == accounts::Server::Master;
   auto record = folder.record();
-  if (record && !(is_master ? record->is_master : record->place.has_agent))
+  if (record && !(is_master ? record->is_master : record->machine.has_agent))
     record = refuse(std::string("the machine has not joined as ") +
                     (is_master ? "a master" : "an agent"));
   if (!record) return refuse("--machine-dir: " + record.error().message);
   // A master must have its recorded address. With an external store, a clone of a master would
   // otherwise join the election under the original's address.
-  if (is_master && record->store == accounts::StoreKind::Given && !is_own_ip(record->place.ip)) {
-    return refuse("--machine-dir: " + record->place.ip +
+  if (is_master && record->store == accounts::StoreKind::External &&
+      !is_own_ip(record->machine.ip)) {
+    return refuse("--machine-dir: " + record->machine.ip +
                   " is not an address of this machine; run `meseta join` to see what to do");
   }
   if (is_master) {
@@ -84,7 +85,7 @@ Result<Flags> with_machine_flags(Flags flags, accounts::Server server) {
     if (!renewed) return refuse("--machine-dir: " + renewed.error().message);
   }
   FlagValues values = is_master ? master_values(folder, *record) : agent_values(folder, *record);
-  values.insert({{"advertise-ip", record->place.ip},
+  values.insert({{"advertise-ip", record->machine.ip},
                  {"ssl-enabled", "true"},
                  {"ssl-ca-file", folder.file("ca.pem")},
                  {"authenticate-http-readonly", "true"},
@@ -98,7 +99,7 @@ Result<Flags> with_machine_flags(Flags flags, accounts::Server server) {
     if (flags.get(name))
       return refuse("--" + name + ": --machine-dir already sets this flag; leave it out");
   }
-  values.insert({{"ip", record->place.ip.starts_with("127.") ? record->place.ip : "0.0.0.0"},
+  values.insert({{"ip", record->machine.ip.starts_with("127.") ? record->machine.ip : "0.0.0.0"},
                  {"work-dir", folder.file(is_master ? "master/work" : "agent/work")}});
   for (const auto& [name, value] : values) {
     if (!value.empty()) TRY(flags.add({.name = name, .value = "TEXT"}, value, "--machine-dir"));
@@ -111,7 +112,7 @@ void leave_access_to_accounts(DaemonOptions& options) {
   options.security.accounts =
       std::make_shared<accounts::AccountPolicy>(options.policy.authorization_policy);
   options.policy.authorization_policy = options.security.accounts;
-  accounts::leave_to_policy(options.policy.acls);
+  accounts::defer_to_policy(options.policy.acls);
 }
 
 }  // namespace meseta::cli

@@ -15,7 +15,7 @@ Result<MasterFlag> parse_master_flag(const std::string& value) {
   if (is_store_url(*text)) {
     const auto url = parse_store_url(*text);
     if (!url) return refuse("--master: " + url.error().message);
-    return MasterFlag{.store = *url, .shown = url->shown()};
+    return MasterFlag{.store = *url, .shown = url->display_text()};
   }
   const auto addresses = parse_addresses(*text);
   if (addresses) return MasterFlag{.addresses = *addresses, .shown = *text};

@@ -268,9 +268,9 @@ Result<Caller> caller_of(const Flags& flags) {
                  .server_name = asks_only_masters(flags) ? accounts::kMasterCertificateName : ""});
   if (!tls) return refuse("--ssl-enabled: " + tls.error().message);
   caller.tls = *std::move(tls);
-  if (const auto validity = caller.tls->validity(); validity && !validity->fault().empty()) {
+  if (const auto validity = caller.tls->validity(); validity && !validity->problem().empty()) {
     complain("warning: --ssl-cert-file: " + caller.tls->options().certificate + ": " +
-             validity->fault());
+             validity->problem());
   }
   return caller;
 }

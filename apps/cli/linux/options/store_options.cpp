@@ -17,7 +17,7 @@ Result<void> read_store_url(const std::string& text, Daemon::Options& to) {
 }
 
 std::string show_store_url(const Daemon::Options& options) {
-  return options.store.url.servers.empty() ? "" : options.store.url.shown();
+  return options.store.url.servers.empty() ? "" : options.store.url.display_text();
 }
 
 Duration& session_timeout(Daemon::Options& o) { return o.store.session_timeout; }

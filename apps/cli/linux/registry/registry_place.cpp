@@ -97,11 +97,11 @@ Result<std::vector<RegistryPlace>> RegistryPlace::all_of(const std::vector<std::
       TRY(places[i].find_folder(texts[i]));
       continue;
     }
-    auto client = Coordinator::of({.url = urls[i],
-                                   .tls = is_etcd(urls[i]) ? access->tls : nullptr,
-                                   .session_timeout = *patience});
+    auto client = Coordinator::create({.url = urls[i],
+                                       .tls = is_etcd(urls[i]) ? access->tls : nullptr,
+                                       .session_timeout = *patience});
     TRY(client);
-    places[i].name_ = urls[i].shown();
+    places[i].name_ = urls[i].display_text();
     places[i].client_ = *std::move(client);
     places[i].patience_ = *patience;
   }
@@ -147,13 +147,13 @@ Result<void> RegistryPlace::exclude_masters() {
 std::unique_ptr<RegistryStore> RegistryPlace::store() const {
   if (client_) {
     return std::make_unique<RemoteRegistry>(
-        client_, RemoteRegistry::Options{.place = name_, .patience = patience_});
+        client_, RemoteRegistry::Options{.location = name_, .retry_timeout = patience_});
   }
   return std::make_unique<FolderRegistry>(
       FolderRegistry::Options{.folder = name_,
                               .replaced = lock_number_,
                               .next_lock = leader_lock_path(name_, lock_number_ + 1),
-                              .log = {.alone = true}});
+                              .log = {.exclusive = true}});
 }
 
 tl::unexpected<Refusal> RegistryPlace::failure(const std::string& why) const {

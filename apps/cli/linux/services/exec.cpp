@@ -158,7 +158,7 @@ Result<ExecSession> exec_session(const Flags& flags) {
 Result<void> print_session(RecordStream& output) {
   for (;;) {
     const auto io = output.next().and_then(api::read_output_record);
-    if (!io) return output.whole() ? Result<void>() : agent_refusal(io.error().message);
+    if (!io) return output.is_complete() ? Result<void>() : agent_refusal(io.error().message);
     std::FILE* const to = io->type == api::ProcessIo::Type::Stderr ? stderr : stdout;
     if (std::fwrite(io->data.data(), 1, io->data.size(), to) != io->data.size() ||
         std::fflush(to) != 0) {
@@ -180,7 +180,7 @@ Result<int> run_session(const Flags& flags) {
     if (const char* const type = std::getenv("TERM")) command.terminal_type = type;
   }
   auto output =
-      session->agent.listen(ExecSession::call(api::session_call(session->container, command)));
+      session->agent.subscribe(ExecSession::call(api::session_call(session->container, command)));
   if (!output) return agent_refusal(output.error().message);
   // First send an input call without data, to see whether the agent refuses input. The response to
   // the real input call is read only after all input is sent, which is too late.

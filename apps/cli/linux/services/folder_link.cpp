@@ -141,9 +141,9 @@ class FolderLink final : public SchedulerLink {
     TRY(report);
     const bool runs = folder_->has_scheduler();
     return ServicesView{.framework_id = report->framework.id,
-                        .listed = report->listed,
+                        .listed = report->listings_current,
                         .ending = report->services.empty() &&
-                                  (!report->framework.id.empty() || (report->ends && runs)),
+                                  (!report->framework.id.empty() || (report->exiting && runs)),
                         .abandoned = !runs,
                         .problems = std::move(report->problems),
                         .services = std::move(report->services)};

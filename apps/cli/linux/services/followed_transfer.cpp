@@ -264,7 +264,8 @@ std::string FollowedTransfer::hostname_in(const std::string& name) const {
 Result<HttpClient> FollowedTransfer::client_of(MasterQuery& masters,
                                                const KnownAgent& agent) const {
   auto client = masters.agent_in(agent.entry);
-  if (client) client->call_as({.authorization = "Bearer " + secret_, .tls = client->caller().tls});
+  if (client)
+    client->set_caller({.authorization = "Bearer " + secret_, .tls = client->caller().tls});
   return client;
 }
 

@@ -35,7 +35,7 @@ Result<void> check_a_master_runs(Flags flags) {
   if (!leader) return leader.error().electing ? Result<void>() : refuse(leader.error().message);
   // With several addresses or a store, the finder has already contacted the leader. It returns a
   // single address without checking it.
-  if (finder.has_choice()) return {};
+  if (finder.has_other_masters()) return {};
   TRY(finder.client(*leader).ask({.method = "GET", .path = "/health"}));
   return {};
 }
@@ -58,7 +58,7 @@ Result<std::vector<VisibleNamespace>> visible_namespaces(const Flags& flags, boo
 NamespaceSearch search_at(const MasterQuery& master, const Flags& flags,
                           const SoughtScheduler& sought) {
   return {.folder = state_path_in(flags).value_or(""),
-          .masters = master.finder()->shown(),
+          .masters = master.finder()->display_text(),
           .visible = visible_namespaces(flags, sought.changes),
           .services = sought.services,
           .removes = sought.removes};
@@ -112,7 +112,8 @@ std::optional<NamespaceClient> find_other_namespace(const Flags& flags,
   const auto report = folder->report();
   // Search only the folder's own cluster. MESETA_MASTER must not redirect a command that is meant
   // for the folder to another cluster.
-  if (!master || !report || !share_a_master(report->framework.masters, master->finder()->shown()))
+  if (!master || !report ||
+      !share_a_master(report->framework.masters, master->finder()->display_text()))
     return std::nullopt;
   Flags asking = flags;
   if (sought.services.empty() && !asking.add(MasterQuery::timeout_flag(), kListHintTimeout, ""))
@@ -125,7 +126,8 @@ std::optional<NamespaceClient> find_other_namespace(const Flags& flags,
 }
 
 void mention_found_namespace(const MasterQuery& master, const std::string& space) {
-  complain(without_controls("using the namespace " + space + " at " + master.finder()->shown()));
+  complain(
+      without_controls("using the namespace " + space + " at " + master.finder()->display_text()));
 }
 
 }  // namespace meseta::cli

@@ -84,7 +84,7 @@ Result<std::string> move_services(const HandoverFolder& folder, NamespaceClient&
   TRY(stored);
   const auto space = offer_services(masters, *stored, false);
   TRY(space);
-  TRY(folder.finish({*space, masters.master().finder()->shown()}));
+  TRY(folder.finish({*space, masters.master().finder()->display_text()}));
   std::string lines =
       "the cluster runs the services of " + folder.path() + " as the namespace '" + *space + "'\n";
   for (const services::Listing& listing : stored->state.listings) {

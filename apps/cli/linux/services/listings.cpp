@@ -139,7 +139,7 @@ Result<void> keep_listings(const Flags& flags) {
   }
   std::error_code ignored;
   const auto whole =
-      complete_listings(*stack, std::filesystem::absolute(path, ignored).lexically_normal());
+      load_listing_templates(*stack, std::filesystem::absolute(path, ignored).lexically_normal());
   if (!whole) return refuse(path + ": " + whole.error().message);
   if (!stack->listings || stack->listings->empty()) {
     return refuse(path + ": no listings; expected `listings` with file, template and reload");

@@ -62,7 +62,7 @@ ErrorOr<Json> NamespaceClient::ask(HttpRequest request, const std::string& last)
     unknown_ = missing && api::classify_error(answer.error().message) == ErrorKind::NotFound;
     if (!missing || unknown_) return answer;
     return refuse_as(ErrorKind::Unsupported,
-                     "the master at " + master_.finder()->shown() +
+                     "the master at " + master_.finder()->display_text() +
                          " has no namespaces; with Mesos or an earlier Meseta, use a state folder");
   }
 }

@@ -151,7 +151,7 @@ class NamespaceLink final : public SchedulerLink {
   explicit NamespaceLink(NamespaceClient client) : client_(std::move(client)) {}
 
   std::string shown() override {
-    return "the namespace " + client_.space() + " at " + client_.master().finder()->shown();
+    return "the namespace " + client_.space() + " at " + client_.master().finder()->display_text();
   }
   MasterQuery* own_masters() override { return &client_.master(); }
 
@@ -211,7 +211,7 @@ class NamespaceLink final : public SchedulerLink {
     ChangePreview preview{.lines = answered_lines(*answer),
                           .before = previewed_state(*answer, "before"),
                           .after = previewed_state(*answer, "after"),
-                          .masters = client_.master().finder()->shown(),
+                          .masters = client_.master().finder()->display_text(),
                           .left_behind = texts_in(*answer, "left_behind"),
                           .user = text_in(*answer, "user"),
                           .takes_logins = is_set(*answer, "takes_logins")};

@@ -129,7 +129,7 @@ ChosenLink only_scheduler_of(const Flags& flags, const SoughtScheduler& sought) 
   auto master = MasterQuery::of(flags);
   TRY(master);
   if (sought.removes)
-    return refuse(missing_name_text(master->finder()->shown(), {views->front().space}));
+    return refuse(missing_name_text(master->finder()->display_text(), {views->front().space}));
   if (sought.changes) mention_found_namespace(*master, views->front().space);
   return namespace_link({*std::move(master), views->front().space});
 }

@@ -71,11 +71,12 @@ Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& ch
                  .cures = std::move(converted->exemptions),
                  .further_inputs = std::move(converted->extra_inputs),
                  .is_alone = choice.alone};
-  if (const auto done = complete_services(made.stack, sources_on_disk(made.folder, made.sources));
+  if (const auto done =
+          load_service_sources(made.stack, sources_on_disk(made.folder, made.sources));
       !done) {
     return refuse(made.file.name + ": " + done.error().message);
   }
-  if (const auto done = complete_listings(made.stack, path); !done) {
+  if (const auto done = load_listing_templates(made.stack, path); !done) {
     return refuse(made.file.name + ": listings: " + done.error().message);
   }
   return made;

@@ -74,7 +74,7 @@ const CommandLine kUpLine{
 // Fails unless `masters` belong to the cluster in which the folder's services already run.
 Result<void> check_same_cluster(const StateFolder& folder, const FrameworkRegistration& known,
                                 MasterQuery& masters) {
-  const std::string given = masters.finder()->shown();
+  const std::string given = masters.finder()->display_text();
   if (share_a_master(known.masters, given)) return {};
   const std::string other =
       "the services of " + folder.path() + " use the master " + known.masters + ", not " + given;

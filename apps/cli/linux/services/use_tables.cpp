@@ -97,7 +97,9 @@ AllAdvice advice_of_views(const std::vector<ServicesView>& views) {
       const std::vector<UsePeaks>& peaks = use_of_service(view, service.name).peaks;
       for (UseAdvice& one : advice_for(service, peaks, now))
         all.rows.push_back({&view, service.name, std::move(one)});
-      const auto is_known = [](const UsePeaks& one) { return one.known >= kKnownForLessMin; };
+      const auto is_known = [](const UsePeaks& one) {
+        return one.measured_for >= kDownsizeHistoryMin;
+      };
       if (service.state != "down" && std::ranges::none_of(peaks, is_known)) ++all.seen_little;
     }
   }
@@ -112,7 +114,7 @@ std::string advised_amount(const std::string& key, std::int64_t amount) {
 
 std::string balance_text(const std::vector<AdvisedService>& rows) {
   std::map<std::string, std::int64_t> sums;
-  for (const AdvisedService& one : rows) sums[one.advice.key] += one.advice.frees;
+  for (const AdvisedService& one : rows) sums[one.advice.key] += one.advice.saving;
   std::vector<std::string> parts;
   for (const auto& [key, sum] : sums) {
     if (sum == 0) continue;
@@ -193,8 +195,8 @@ std::string advice_text(const std::vector<ServicesView>& views, bool name_spaces
   for (const auto& [view, name, one] : all.rows) {
     rows.push_back({one.companion.empty() ? name : name + "." + one.companion, one.key,
                     advised_amount(one.key, one.present), advised_amount(one.key, one.advised),
-                    one.frees == 0 ? "-" : advised_amount(one.key, one.frees),
-                    readable_age(static_cast<double>(one.known / seconds(1))), one.why});
+                    one.saving == 0 ? "-" : advised_amount(one.key, one.saving),
+                    readable_age(static_cast<double>(one.measured_for / seconds(1))), one.why});
     if (name_spaces)
       rows.back().insert(rows.back().begin(), view->space.empty() ? "(folder)" : view->space);
   }
@@ -221,8 +223,8 @@ std::string advice_json(const std::vector<ServicesView>& views) {
     json.key("key").text(one.key);
     json.key("now").fixed(one.present * unit, 3);
     json.key("advised").fixed(one.advised * unit, 3);
-    json.key("frees").fixed(one.frees * unit, 3);
-    json.key("known_seconds").fixed(one.known / milliseconds(1), 3);
+    json.key("frees").fixed(one.saving * unit, 3);
+    json.key("known_seconds").fixed(one.measured_for / milliseconds(1), 3);
     json.key("why").text(one.why);
     json.close();
   }

@@ -165,7 +165,7 @@ void free_disk_space(const DownloadCaches& kept, std::int64_t free_milli,
   for (const std::string& folder : {kept.layers, kept.fetched}) {
     const Descriptor place(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     make_room(kept, place.get(),
-              [&] { return stopped || DiskRoom::of(place.get()).used() <= used_max; });
+              [&] { return stopped || DiskCapacity::of(place.get()).used_fraction() <= used_max; });
   }
 }
 

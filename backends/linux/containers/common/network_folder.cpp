@@ -58,7 +58,7 @@ Result<void> NetworkFolder::make(const std::string& task, bool with_namespace) c
   if (!with_namespace) return {};
   const auto new_namespace = make_container_namespace();
   TRY(new_namespace);
-  return new_namespace->keep_at(namespace_path());
+  return new_namespace->bind_mount_at(namespace_path());
 }
 
 // The mount namespaces of other containers hold copies of the namespace's mount. The kernel removes

@@ -14,7 +14,7 @@ Result<std::int64_t> check_free_space(int file, std::uint64_t bytes) {
   // The number of processes that can write at the same time, each between two of its checks,
   // without using up the reserved space.
   constexpr std::uint64_t kWriters = 8;
-  const DiskRoom disk = DiskRoom::of(file);
+  const DiskCapacity disk = DiskCapacity::of(file);
   if (disk.bytes == 0) return 0;
   std::uint64_t kept = std::min(disk.bytes / kPartKept, kBytesKeptMax);
   if (disk.bytes_free < kept + bytes) {

@@ -49,8 +49,9 @@ void Output::shorten() const {
   for (const int file : {STDOUT_FILENO, STDERR_FILENO}) {
     const std::int64_t bytes_max = bytes_max_.at(static_cast<std::size_t>(file - STDOUT_FILENO));
     if (bytes_max <= 0) continue;
-    meseta::shorten(file, bytes_max);
-    if (has_times_) meseta::shorten(init_protocol::kOutputTimes + file - STDOUT_FILENO, bytes_max);
+    meseta::trim_output(file, bytes_max);
+    if (has_times_)
+      meseta::trim_output(init_protocol::kOutputTimes + file - STDOUT_FILENO, bytes_max);
   }
 }
 

@@ -12,8 +12,8 @@ namespace meseta::init {
 
 std::size_t OutputWriter::write(std::string_view text) {
   if (text.empty()) return 0;
-  if (bytes_max_ > 0) shorten(file_, bytes_max_);
-  times_.note(text.size());
+  if (bytes_max_ > 0) trim_output(file_, bytes_max_);
+  times_.record_write(text.size());
   return write_all(file_, text);
 }
 

@@ -31,7 +31,7 @@ class OutputWriter {
   [[nodiscard]] std::size_t write(std::string_view text);
   // Records the current time in the time index, for output that other processes are about to write
   // directly to the file.
-  void note_time() { times_.note(0); }
+  void note_time() { times_.record_write(0); }
 
  private:
   int file_;

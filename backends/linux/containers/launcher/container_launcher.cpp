@@ -57,7 +57,7 @@ void ContainerLauncher::on_started(const Key& key, const std::string& container)
     taken |= listener.started && listener.started(key.agent, {key.framework, key.task});
   if (taken) return;
   reactor_.loop().post(key.agent, TaskStarted{key.framework, key.task}, task->started_at);
-  reactor_.turn();
+  reactor_.schedule_turn();
   fault_point("start: told");
 }
 
@@ -126,7 +126,7 @@ void ContainerLauncher::report(const Key& key, const ContainerEnd& end) {
     taken |= listener.ended && listener.ended(key.agent, task_ended);
   if (taken) return;
   reactor_.loop().post(key.agent, std::move(task_ended), reactor_.clock().now());
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 void ContainerLauncher::kill(NodeId agent, FrameworkId framework, const Text& task,

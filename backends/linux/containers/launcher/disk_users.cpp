@@ -49,8 +49,8 @@ std::string largest_disk_user(const std::string& work) {
   constexpr std::uint64_t kBlockBytes = 512;
   // A task or volume is named only if it uses more than 1/100 of the disk.
   constexpr std::uint64_t kNotablePart = 100;
-  const DiskRoom capacity = DiskRoom::of(work);
-  const bool counts_files = capacity.lack() == "inodes";
+  const DiskCapacity capacity = DiskCapacity::of(work);
+  const bool counts_files = capacity.scarce_resource() == "inodes";
   std::string largest;
   std::uint64_t most = (counts_files ? capacity.inodes : capacity.bytes) / kNotablePart;
   const auto measure = [&](std::string name, const std::vector<std::string>& roots) {

@@ -137,12 +137,12 @@ void empty_sandbox(const std::string& sandbox) {
     if (lstat(path.c_str(), &about) != 0 || !S_ISREG(about.st_mode) || about.st_nlink > 1) continue;
     const Descriptor file(open(path.c_str(), O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
     if (fstat(file.get(), &about) != 0 || about.st_nlink > 1) continue;
-    shorten(file.get(), kKeptOutputBytes);
+    trim_output(file.get(), kKeptOutputBytes);
     kept.insert(about.st_ino);
     const Descriptor times(open(times_path(sandbox, name + 1).c_str(),
                                 O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
     if (fstat(times.get(), &about) == 0 && about.st_nlink == 1)
-      shorten(times.get(), kKeptOutputBytes);
+      trim_output(times.get(), kKeptOutputBytes);
   }
   remove_tree(sandbox, [&](const struct stat& about) { return kept.contains(about.st_ino); });
   remove_tree(sandbox + kWritableLayerSuffix);
@@ -156,9 +156,9 @@ std::shared_lock<std::shared_mutex> protect_new_sandboxes() {
 
 std::vector<std::string> empty_ended_sandboxes(const std::vector<std::string>& works,
                                                const std::atomic<bool>& stopped) {
-  const auto lacks_room = [&] { return !stopped && DiskRoom::of(works.front()).full(); };
+  const auto lacks_room = [&] { return !stopped && DiskCapacity::of(works.front()).full(); };
   if (works.empty() || !lacks_room()) return {};
-  const bool in_inodes = DiskRoom::of(works.front()).lack() == "inodes";
+  const bool in_inodes = DiskCapacity::of(works.front()).scarce_resource() == "inodes";
   std::vector<EndedSandbox> large;
   for (const std::string& work : works) {
     for (EndedSandbox& sandbox : ended_sandboxes(work)) {

@@ -46,7 +46,7 @@ void remove_runs(const fs::path& runs, const Scan& look) {
     if (look.stopped || fs::is_symlink(run, error)) return;  // Skip the link `latest`.
     const fs::path sandbox = fs::path(run).replace_extension();
     if (look.needed.has(sandbox.string())) return;
-    const bool is_index = run.native().ends_with(kTimesEnding);
+    const bool is_index = run.native().ends_with(kTimesSuffix);
     if (is_index ? fs::exists(sandbox, error) && !older(sandbox, look.oldest)
                  : !older(run, look.oldest)) {
       if (run == sandbox) ++look.counts.pending;
@@ -136,8 +136,9 @@ SandboxGc::Run SandboxGc::collect(const std::vector<Folders>& agents, const Opti
   std::vector<std::string> full;
   for (const auto& [work, kept] : agents) {
     free_disk_space(kept, kept_free_milli(options.headroom_milli), stopped);
-    const DiskRoom capacity = DiskRoom::of(work);
-    all.add(remove(work, age_max(options, capacity.full() ? 1 : capacity.used()), stopped));
+    const DiskCapacity capacity = DiskCapacity::of(work);
+    all.add(
+        remove(work, age_max(options, capacity.full() ? 1 : capacity.used_fraction()), stopped));
     if (capacity.full()) full.push_back(work);
   }
   all.emptied = empty_ended_sandboxes(full, stopped);

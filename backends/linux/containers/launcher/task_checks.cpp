@@ -85,7 +85,7 @@ void ContainerLauncher::report_check(const Key& key, CheckPurpose purpose,
                                      std::optional<std::int32_t> value) {
   reactor_.loop().post(key.agent, TaskChecked{key.framework, key.task, purpose, value},
                        reactor_.clock().now());
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 // The engine requests the next check soon after each result. So this function delays the result

@@ -84,7 +84,7 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
     task.warnings = launch->warnings(*likely, container);
   }
   tasks_.insert_or_assign(key, std::move(task));
-  if (make_room_ && DiskRoom::of(launch->place.work).full()) {
+  if (make_room_ && DiskCapacity::of(launch->place.work).full()) {
     return make_room_([this, key, number, later = *std::move(launch)]() mutable {
       prepare(key, number, std::move(later));
     });

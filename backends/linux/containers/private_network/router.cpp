@@ -109,7 +109,8 @@ std::string nft_set_line(const char* name, const char* type,
 Result<std::string> run_tool(std::vector<std::string> words, const std::string& input) {
   const std::string name = std::exchange(words.front(), system_program(words.front()));
   if (words.front().empty()) return refuse("the program " + name + " is not installed");
-  auto output = run_program({.words = std::move(words), .input = input, .tells_cause_first = true});
+  auto output =
+      run_program({.arguments = std::move(words), .input = input, .error_in_first_line = true});
   if (!output) return refuse(name + ": " + output.error().message);
   return output;
 }
@@ -146,7 +147,7 @@ Result<void> Router::open_namespace() {
   auto created = NetworkNamespace::make();
   TRY(created);
   TRY(created->run(set_router_settings));
-  TRY(created->keep_at(namespace_path()));
+  TRY(created->bind_mount_at(namespace_path()));
   inside_.emplace(*std::move(created));
   return {};
 }

@@ -129,7 +129,7 @@ class ArchiveSending final : public ArchiveStream {
 
   void end_connection(const std::optional<ArchiveFailure>& failure) override {
     if (const auto stream = std::exchange(stream_, nullptr))
-      failure ? stream->cut() : stream->close();
+      failure ? stream->abort() : stream->close();
     if (const auto exchange = std::exchange(exchange_, nullptr))
       exchange->answer(refused(500, failure ? failure->why : "The archive is empty"));
   }
@@ -227,7 +227,7 @@ class ArchiveFetching final : public ArchiveUnpacking {
   void read_refusal(unsigned status, const std::string& begun) {
     download_->read([this, status, begun](const Result<std::string>& part) {
       std::string text = (begun + part.value_or("")).substr(0, kRefusalBytesMax);
-      if (part && !download_->whole() && text.size() < kRefusalBytesMax)
+      if (part && !download_->is_complete() && text.size() < kRefusalBytesMax)
         return read_refusal(status, text);
       while (text.ends_with('\n')) text.pop_back();
       abort_copy(text.empty() ? address_ + ": status " + std::to_string(status) : text);
@@ -237,7 +237,7 @@ class ArchiveFetching final : public ArchiveUnpacking {
   void receive_next() override {
     download_->read([this](Result<std::string> part) {
       if (!part) return abort_copy(address_ + ": " + part.error().message);
-      unpack(*std::move(part), download_->whole());
+      unpack(*std::move(part), download_->is_complete());
     });
   }
 

@@ -120,7 +120,7 @@ void LocalVolumes::answer(NodeId agent, const Uuid& request, const Result<void>&
     listener_.on_failure(result.error().message);
   }
   reactor_.loop().post(agent, OperationUpdate{std::move(status)}, reactor_.clock().now());
-  reactor_.turn();
+  reactor_.schedule_turn();
   outdated_ = true;
   survey_soon();
 }

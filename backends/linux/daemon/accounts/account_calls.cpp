@@ -65,9 +65,9 @@ void write_account(const Account& account, const std::vector<TeamUse>& teams, Js
   for (const Login& login : account.logins) {
     json.open_object(JsonWriter::Shape::Flat);
     json.key("id").text(id_of(login.hash));
-    json.key("from").text(login.from);
+    json.key("from").text(login.origin);
     json.key("since").text(time_text(login.since));
-    json.key("token").text(login.token);
+    json.key("token").text(login.token_id);
     json.close();
   }
   json.close();
@@ -88,8 +88,8 @@ Result<Invitation> asked_invitation(const CallParts& parts, const Call& call) {
   }
   return Invitation{.role = role,
                     .account = call->text("account"),
-                    .ends = unix_now() + span,
-                    .uses = static_cast<std::uint32_t>(uses)};
+                    .expires_at = unix_now() + span,
+                    .uses_left = static_cast<std::uint32_t>(uses)};
 }
 
 }  // namespace
@@ -105,13 +105,13 @@ void list_accounts(const CallParts& parts, const Call& call) {
     json.close();
     json.key("tokens").open_array();
     for (const Invitation& one : accounts.invitations) {
-      if (one.uses == 0 || one.ends <= unix_now()) continue;
+      if (one.uses_left == 0 || one.expires_at <= unix_now()) continue;
       json.open_object(JsonWriter::Shape::Flat);
       json.key("id").text(id_of(one.hash));
       json.key("role").text(name_of(one.role));
       json.key("account").text(one.account);
-      json.key("ends").text(time_text(one.ends));
-      json.key("uses").number(one.uses);
+      json.key("ends").text(time_text(one.expires_at));
+      json.key("uses").number(one.uses_left);
       json.close();
     }
     json.close();
@@ -132,7 +132,7 @@ void set_account(const CallParts& parts, const Call& call) {
   change_then(
       parts.keeper, call, [=](Accounts& accounts) { return accounts.set(name, *rights); },
       [=] {
-        call->log(parts.log, name + ": " + described(*rights));
+        call->log(parts.log, name + ": " + describe_rights(*rights));
         answer_with_self(parts, call, name);
       });
 }
@@ -165,7 +165,7 @@ void make_token(const CallParts& parts, const Call& call) {
   Token token{.masters = notice_of(parts.keeper.accounts()).masters,
               .fingerprint = fingerprint_of(parts.authority.certificate).value_or(""),
               .secret = new_token_secret()};
-  if (token.masters.empty()) token.masters = {parts.record.place.master_address()};
+  if (token.masters.empty()) token.masters = {parts.record.machine.master_address()};
   if (invitation->account.empty())
     token.kind = invitation->role == Role::Master ? Token::Kind::Master : Token::Kind::Agent;
   invitation->hash = hash_of(token.secret);
@@ -179,8 +179,8 @@ void make_token(const CallParts& parts, const Call& call) {
         call->answer([&](JsonWriter& json) {
           json.key("token").text(to_text(token));
           json.key("id").text(id_of(invitation->hash));
-          json.key("ends").text(time_text(invitation->ends));
-          json.key("uses").number(invitation->uses);
+          json.key("ends").text(time_text(invitation->expires_at));
+          json.key("uses").number(invitation->uses_left);
         });
       });
 }
@@ -228,7 +228,7 @@ Result<std::string> ticket_for(const CallParts& parts, const HttpRequest& reques
                         .role = account->rights.role,
                         .owners = owners_of(*account),
                         .server = agent,
-                        .ends = unix_now() + Ticket::kSeconds,
+                        .expires_at = unix_now() + Ticket::kLifetimeSeconds,
                         .private_network = account->rights.private_network},
                        parts.authority);
 }
@@ -238,7 +238,7 @@ void make_ticket(const CallParts& parts, const Call& call) {
   if (!header) return call->fail({header.error(), ErrorKind::Invalid});
   call->answer([&](JsonWriter& json) {
     json.key("authorization").text(*header);
-    json.key("seconds").fixed(Ticket::kSeconds, 0);
+    json.key("seconds").fixed(Ticket::kLifetimeSeconds, 0);
   });
 }
 

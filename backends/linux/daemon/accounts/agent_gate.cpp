@@ -35,7 +35,7 @@ Result<void> fetch_certificate(const AgentGate::Options& agent, const Names& mas
                                        : machine_claim(agent.folder, new_place);
   TRY(body);
   const auto client =
-      HttpClient::of(join_texts(masters, ","), agent.caller, {.answer = kRenewalTimeout});
+      HttpClient::create(join_texts(masters, ","), agent.caller, {.answer = kRenewalTimeout});
   TRY(client);
   const auto answer = client->ask({.method = "POST", .path = "/machines/renew", .body = *body});
   TRY(answer);
@@ -58,9 +58,9 @@ Result<std::string> follow_address(const AgentGate::Options& agent, const Names&
   const std::string ip = ip_towards(master.substr(0, master.rfind(':')));
   // Keep the address if there is no route to the master, for example because the network link is
   // down, or if the route still uses the old address.
-  if (ip.empty() || ip == agent.record.place.ip) return "";
-  record->place.ip = ip;
-  TRY(fetch_certificate(agent, masters, &record->place));
+  if (ip.empty() || ip == agent.record.machine.ip) return "";
+  record->machine.ip = ip;
+  TRY(fetch_certificate(agent, masters, &record->machine));
   TRY(agent.folder.save(*record));
   return std::string(ip);
 }
@@ -92,7 +92,7 @@ struct AgentUpkeep {
 
 AgentGate::AgentGate(Options options)
     : options_(std::move(options)),
-      tickets_{options_.authority, options_.record.place.agent_address()},
+      tickets_{options_.authority, options_.record.machine.agent_address()},
       notice_text_(options_.folder.read(kNoticeFile).value_or("")),
       notice_(read_notice(notice_text_).value_or(Notice{.masters = options_.record.masters})) {
   options_.master.on_notice([this](std::string_view text) { apply_notice(std::string(text)); });
@@ -163,7 +163,7 @@ void AgentGate::renew() {
                                         [this] { renew(); });
         }
         options_.log.write(LogLevel::Warning, "address_changed",
-                           {{"from", options_.record.place.ip}, {"to", new_ip_}});
+                           {{"from", options_.record.machine.ip}, {"to", new_ip_}});
         options_.reactor.stop();
       });
 }

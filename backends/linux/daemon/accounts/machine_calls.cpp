@@ -232,7 +232,7 @@ void join_machine(const CallParts& parts, const Call& call) {
     return {};
   };
   change_then(parts.keeper, call, edit, [=] {
-    call->log(parts.log, joined->principal + " as " + described(joined->rights));
+    call->log(parts.log, joined->principal + " as " + describe_rights(joined->rights));
     answer_join(parts, call, *joined);
   });
 }
@@ -263,7 +263,7 @@ void probe_machine(const CallParts& parts, const Call& call) {
   if (account == nullptr) return;
   const auto tls = Tls::load({.authorities = parts.folder.file("ca.pem")});
   if (!tls) return call->fail(tls.error());
-  const std::string address = account->machine.at(call->text("part") == "master" ? 0 : 1);
+  const std::string address = account->machine.address_at(call->text("part") == "master" ? 0 : 1);
   async_get(parts.reactor,
             {.address = address,
              .target = "/health",

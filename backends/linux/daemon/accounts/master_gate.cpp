@@ -112,7 +112,8 @@ std::optional<HttpResponse> MasterGate::admit(const Route& route, HttpRequest& h
       role = accounts.find(given->principal)->rights.role;
       head.principal = given->principal;
       head.login = Accounts::login_key(given->principal, *login);
-    } else if (need_of(route, head) == Need::Agent && accounts.was_removed(given->secret)) {
+    } else if (required_right(route, head) == RequiredRight::Agent &&
+               accounts.was_removed(given->secret)) {
       return refused(kRemovedStatus, "This machine was removed from the cluster");
     }
   } else if (const std::string_view bearer = head.credentials("Bearer"); !bearer.empty()) {
@@ -123,7 +124,8 @@ std::optional<HttpResponse> MasterGate::admit(const Route& route, HttpRequest& h
       why = ticket.error().message;
     }
   }
-  return need_of(route, head) == Need::Nothing ? std::nullopt : refusal(route, role, why);
+  return required_right(route, head) == RequiredRight::Nothing ? std::nullopt
+                                                               : refusal(route, role, why);
 }
 
 bool MasterGate::handle(std::string_view path, const HttpRequest& request,
@@ -205,7 +207,8 @@ void MasterGate::changed(const Accounts& before) {
   const bool has_other_teams = send_teams();
   const bool has_other_acls = has_other_rights(before, now);
   if (has_other_acls) static_cast<void>(options_.master.set_acls(options_.master.options().acls));
-  if (has_other_acls || (has_other_teams && options_.master.leading())) options_.reactor.turn();
+  if (has_other_acls || (has_other_teams && options_.master.leading()))
+    options_.reactor.schedule_turn();
 }
 
 // Sends the current teams to the master and returns true. Returns false if the teams have not

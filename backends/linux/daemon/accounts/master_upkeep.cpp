@@ -70,10 +70,10 @@ struct MasterUpkeep::Round {
     if (!status->is_full && (!wasteful || !may_defragment(*etcd))) return {};
     // To defragment, etcd writes a second copy of its database, and it can exit if that write
     // fails.
-    if (std::cmp_less(DiskRoom::of(options.folder.file("master")).bytes_free,
+    if (std::cmp_less(DiskCapacity::of(options.folder.file("master")).bytes_free,
                       status->used_bytes + 2 * kEtcdReserveBytes))
       return refuse("the disk is too full to defragment etcd's database");
-    TRY(etcd->shrink(*status));
+    TRY(etcd->defragment(*status));
     reserve_space_for_etcd(options.folder);
     defragmented = true;
     return {};
@@ -95,9 +95,10 @@ struct MasterUpkeep::Round {
       TRY(run_program({{"/proc/self/exe", "registry", "backup", options.work, file}}));
       return {};
     }
-    const auto store = Coordinator::of(options.store);
+    const auto store = Coordinator::create(options.store);
     TRY(store);
-    const auto content = RemoteRegistry(*store, {.place = options.store.url.shown()}).read();
+    const auto content =
+        RemoteRegistry(*store, {.location = options.store.url.display_text()}).read();
     TRY(content);
     if (content->entries.empty()) return refuse("the registry is empty");
     return write_backup(file, *content);

@@ -55,7 +55,7 @@ void OpenStreams::close_revoked(const std::function<bool(const std::string& logi
     if (auto stream = one.second.lock()) ending.push_back(std::move(stream));
     return true;
   });
-  for (const auto& stream : ending) stream->cut();
+  for (const auto& stream : ending) stream->abort();
 }
 
 }  // namespace meseta::accounts

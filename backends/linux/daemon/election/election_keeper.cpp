@@ -39,7 +39,7 @@ void ElectionKeeper::SharedState::wake() {
 
 Result<std::unique_ptr<ElectionKeeper>> ElectionKeeper::of(const StoreAccess& access) {
   std::unique_ptr<ElectionKeeper> keeper(new ElectionKeeper(access.session_timeout));
-  auto store = Coordinator::of(access, [desk = keeper->shared_] {
+  auto store = Coordinator::create(access, [desk = keeper->shared_] {
     const std::lock_guard lock(desk->mutex);
     desk->wake();
   });
@@ -163,7 +163,7 @@ Result<void> ElectionKeeper::enter_election(Snapshot& sight) {
   if (sight.barred) return refuse(kMastersOfMesos);
   token_ = new_secret();
   const Time begun = lease_clock();
-  const auto granted = store_->stand(token_, info_);
+  const auto granted = store_->join_election(token_, info_);
   if (!granted) leave_election();
   TRY(granted);
   timeout_ = *granted;
@@ -172,7 +172,7 @@ Result<void> ElectionKeeper::enter_election(Snapshot& sight) {
 }
 
 void ElectionKeeper::leave_election() {
-  if (!std::exchange(token_, "").empty()) store_->leave();
+  if (!std::exchange(token_, "").empty()) store_->leave_election();
 }
 
 }  // namespace meseta

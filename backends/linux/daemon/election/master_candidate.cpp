@@ -54,7 +54,7 @@ CandidateReport MasterCandidate::own_report() const {
           .version = MESETA_VERSION,
           .leads = leads,
           .can_write = trouble.empty(),
-          .certificate_expired = options_.tls && options_.tls->has_ended(),
+          .certificate_expired = options_.tls && options_.tls->has_expired(),
           .probing_agents = leads ? 0 : agents_asking_,
           .wait_reason = leads || !other_leader_.empty() || !trouble.empty()
                              ? trouble

@@ -16,8 +16,8 @@ class MetricsExchange final : public HttpExchange {
   void answer(HttpResponse page) override {
     if (page.status != 200) return client_->answer(std::move(page));
     HttpResponse response = encoded_response({}, encoding_);
-    response.rest = [page = std::move(page), encoding = encoding_](std::string& text) mutable {
-      const HttpPart part = page.rest ? page.rest(page.body) : HttpPart::Last;
+    response.next_part = [page = std::move(page), encoding = encoding_](std::string& text) mutable {
+      const HttpPart part = page.next_part ? page.next_part(page.body) : HttpPart::Last;
       if (part == HttpPart::Last) text = api::metrics_response(page.body, encoding);
       return part;
     };
@@ -71,10 +71,12 @@ bool DaemonCalls::handle(const HttpRequest& request, CallEncodings encodings,
 void DaemonCalls::answer(const api::DaemonCall& call, const HttpRequest& request,
                          api::Encoding encoding, const std::shared_ptr<HttpExchange>& exchange) {
   if (call.type == DaemonCallType::SetLoggingLevel) {
-    if (auto no = access_.refusal(accounts::Need::Change, request)) return exchange->answer(*no);
+    if (auto no = access_.refusal(accounts::RequiredRight::Change, request))
+      return exchange->answer(*no);
   }
   if (call.type != DaemonCallType::GetHealth && call.type != DaemonCallType::GetVersion) {
-    if (auto no = access_.refusal(accounts::Need::Read, request)) return exchange->answer(*no);
+    if (auto no = access_.refusal(accounts::RequiredRight::Read, request))
+      return exchange->answer(*no);
   }
   const Subject caller = subject_of(request);
   const auto respond = [&](std::string body) {

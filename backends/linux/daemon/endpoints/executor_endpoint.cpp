@@ -67,10 +67,10 @@ void ExecutorEndpoint::send_heartbeats() {
 std::optional<ExecutorEndpoint::Caller> ExecutorEndpoint::caller(
     std::string_view authorization) const {
   constexpr std::string_view kScheme = "Bearer ";
-  if (!same_name(authorization.substr(0, kScheme.size()), kScheme)) return std::nullopt;
+  if (!equals_ignoring_case(authorization.substr(0, kScheme.size()), kScheme)) return std::nullopt;
   const std::string token(authorization.substr(kScheme.size()));
   for (const auto& [agent, tokens] : agents_) {
-    if (auto claims = tokens.claims(token)) return Caller{agent, *std::move(claims)};
+    if (auto claims = tokens.verify(token)) return Caller{agent, *std::move(claims)};
   }
   return std::nullopt;
 }
@@ -129,7 +129,7 @@ HttpResponse ExecutorEndpoint::respond(const HttpRequest& request,
   }
   auto* const subscription = std::get_if<SubscribeExecutor>(&call->content);
   if (subscription == nullptr) return handle_call(*std::move(call), *executor);
-  const auto answer = accepted(request.header_list("Accept"));
+  const auto answer = accepted_encoding(request.header_list("Accept"));
   if (!answer)
     return refused(406,
                    "The Accept header allows neither application/json nor application/x-protobuf");

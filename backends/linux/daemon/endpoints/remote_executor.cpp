@@ -21,7 +21,7 @@ void RemoteExecutor::subscribe(SubscribeExecutor call) {
   framework_ = call.framework;
   session_ = host_.router.accept(*this, host_.agent);
   host_.router.deliver(session_, bodies().make(std::move(call)));
-  host_.reactor.turn();
+  host_.reactor.schedule_turn();
 }
 
 void RemoteExecutor::deliver(api::ExecutorCall call) {
@@ -31,13 +31,13 @@ void RemoteExecutor::deliver(api::ExecutorCall call) {
   } else if (auto* const message = std::get_if<MessageToFramework>(&call.content)) {
     host_.router.deliver(session_, bodies().make(std::move(*message)));
   }
-  host_.reactor.turn();
+  host_.reactor.schedule_turn();
 }
 
 void RemoteExecutor::end_session() {
   if (!session_.valid()) return;
   host_.router.end_session(std::exchange(session_, {}));
-  host_.reactor.turn();
+  host_.reactor.schedule_turn();
 }
 
 void RemoteExecutor::send(const Body& message) {

@@ -78,7 +78,7 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
   void closed() override { stream_->close(); }
   void abort_stream() override {
     stream_->when_sent([weak = std::weak_ptr(stream_)] {
-      if (const auto stream = weak.lock()) stream->cut();
+      if (const auto stream = weak.lock()) stream->abort();
     });
   }
 
@@ -225,7 +225,7 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
   const std::string_view stream_id = request.header("Mesos-Stream-Id");
   if (!call) {
     const std::string& why = call.error().message;
-    const auto answer = accepted(request.header_list("Accept"));
+    const auto answer = accepted_encoding(request.header_list("Accept"));
     if (!answer || !stream_id.empty() || !api::is_refused_subscription(request.body, *encoding)) {
       return refused(400, why);
     }
@@ -254,7 +254,7 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
     // closes when the exchange is destroyed.
     return *sent == CallOutcome::Unanswered ? HttpResponse() : HttpResponse{.status = 202};
   }
-  const auto answer = accepted(request.header_list("Accept"));
+  const auto answer = accepted_encoding(request.header_list("Accept"));
   if (!answer)
     return refused(406,
                    "The Accept header allows neither application/json nor application/x-protobuf");

@@ -150,7 +150,7 @@ SchedulerGate::Session::~Session() {
 CallOutcome SchedulerGate::Session::submit_body(Body call) {
   const CallOutcome fate = tap() == nullptr ? CallOutcome::Arrives : tap()->on_call(*this, call);
   if (fate != CallOutcome::Lost) gate_.options_.router.deliver(session_, std::move(call));
-  gate_.options_.reactor.turn();
+  gate_.options_.reactor.schedule_turn();
   return fate;
 }
 
@@ -160,7 +160,7 @@ std::uint32_t SchedulerGate::Session::copies(const Body& event) {
 
 void SchedulerGate::Session::end() {
   gate_.options_.router.end_session(session_);
-  gate_.options_.reactor.turn();
+  gate_.options_.reactor.schedule_turn();
 }
 
 api::TaskDefaults SchedulerGate::Session::task_defaults() const {

@@ -99,7 +99,7 @@ class SchedulerGate {
   template <class Message>
   void deliver(SessionId session, Message message) const {
     options_.router.deliver(session, body(std::move(message)));
-    options_.reactor.turn();
+    options_.reactor.schedule_turn();
   }
   // Returns the TaskInfo of the framework's task with this name, or null if the master does not
   // know the task.

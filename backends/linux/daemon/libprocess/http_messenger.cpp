@@ -23,8 +23,9 @@ bool has_passed_proxy(const HttpRequest& request) {
   // A header with an empty value also counts, because a client can send an empty header before the
   // header that the proxy adds.
   return std::any_of(request.headers.begin(), request.headers.end(), [&](const auto& header) {
-    return std::any_of(kMarks.begin(), kMarks.end(),
-                       [&](std::string_view mark) { return same_name(header.first, mark); });
+    return std::any_of(kMarks.begin(), kMarks.end(), [&](std::string_view mark) {
+      return equals_ignoring_case(header.first, mark);
+    });
   });
 }
 
@@ -59,8 +60,8 @@ HttpServer::Admission HttpMessenger::admit(const MessageHead& head, const HttpRe
   // Do not limit the message size for an executor, even if it has no link. An executor survives a
   // broken link from the agent, but exits if its own connection is closed.
   const bool may_be_executor = request.local && is_for_agent(head);
-  if (!may_be_executor && !links_.knows(*from)) admission.body = kUnregisteredBodyMax;
-  admission.unread = [this](const HttpRequest& part, const HttpResponse& failure) {
+  if (!may_be_executor && !links_.knows(*from)) admission.body_bytes_max = kUnregisteredBodyMax;
+  admission.on_read_failure = [this](const HttpRequest& part, const HttpResponse& failure) {
     record_drop(MessageHead::of(part).value_or(MessageHead()), part.peer_ip,
                 failure.status == 0 ? "the connection closed in the middle of the message"
                                     : failure.body.substr(0, failure.body.find('\n')));

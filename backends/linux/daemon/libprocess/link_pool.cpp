@@ -55,7 +55,7 @@ LinkPool::LinkPool(Reactor& reactor, EventLog& log, V0Options options,
 LinkPool::~LinkPool() {
   for (const auto& channel : channels_) {
     channel->pool = nullptr;
-    if (channel->stream) std::exchange(channel->stream, nullptr)->cut();
+    if (channel->stream) std::exchange(channel->stream, nullptr)->abort();
   }
 }
 
@@ -168,7 +168,7 @@ void LinkPool::end(Channel& channel, const std::string& why) {
   channel.pool = nullptr;
   unsent_bytes_ -= channel.unsent_bytes;
   if (channel.stream) {
-    std::exchange(channel.stream, nullptr)->cut();
+    std::exchange(channel.stream, nullptr)->abort();
     --connections_;
     if (--connections_to_[channel.host()] == 0) connections_to_.erase(channel.host());
   }

@@ -186,7 +186,7 @@ DiskPage AgentPages::state(std::size_t agent, const DaemonInfo& info, const Subj
   return [page, files = files_, agent] {
     page->set_sandboxes(files.list(agent));
     HttpResponse response = json_response({});
-    response.rest = [page](std::string& text) { return page->write(text); };
+    response.next_part = [page](std::string& text) { return page->write(text); };
     return response;
   };
 }

@@ -87,11 +87,11 @@ HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback
   type->second = "text/javascript";
   response.shared_part = nullptr;
   response.body = callback.name + "(" + response.body;
-  if (!response.rest) {
+  if (!response.next_part) {
     response.body += ");";
     return response;
   }
-  response.rest = [rest = std::move(response.rest)](std::string& text) {
+  response.next_part = [rest = std::move(response.next_part)](std::string& text) {
     const HttpPart part = rest(text);
     if (part == HttpPart::Last) text += ");";
     return part;

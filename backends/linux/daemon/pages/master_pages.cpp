@@ -136,7 +136,7 @@ HttpResponse MasterPages::unshared_page(std::string_view path, const HttpRequest
   writers_.push_back(open);
   add_steps(path, writer->page());
   HttpResponse response = json_response({});
-  response.rest = [open, &clock = clock_](std::string& text) {
+  response.next_part = [open, &clock = clock_](std::string& text) {
     open->read = clock.now();
     return open->writer ? open->writer->write(text) : HttpPart::Broken;
   };
@@ -152,13 +152,13 @@ HttpResponse MasterPages::shared_page(std::string_view path, const HttpRequest& 
     if (auto joined = shared_.join(key, reader)) return *std::move(joined);
   }
   HttpResponse response = unshared_page(path, request, reader);
-  if (!response.rest) return response;
+  if (!response.next_part) return response;
   // Abort the answer if the epoch or the ACLs change. With new ACLs, the first reader might be
   // allowed to see more than the readers that share its answer.
   const auto current = [this, epoch = master_.epoch(), acls = master_.authorizer().version()] {
     return master_.epoch() == epoch && master_.authorizer().version() == acls;
   };
-  response.rest = [current, rest = std::move(response.rest)](std::string& text) {
+  response.next_part = [current, rest = std::move(response.next_part)](std::string& text) {
     return current() ? rest(text) : HttpPart::Broken;
   };
   const auto fits = [this, current, first = reader](const Subject& other) {

@@ -132,7 +132,7 @@ HttpResponse metrics_page(const MasterMetrics& metrics, const MasterHistory& his
                           MetricFormat format, const Subject& reader, const Clock& clock) {
   const auto writer = std::make_shared<MetricsPageWriter>(metrics, history, format, reader);
   return {.headers = {{"Content-Type", media_type_of(format)}},
-          .rest = [writer, &clock](std::string& text) { return writer->write(clock, text); }};
+          .next_part = [writer, &clock](std::string& text) { return writer->write(clock, text); }};
 }
 
 }  // namespace meseta

@@ -37,8 +37,8 @@ struct SharedAnswers::Answer {
 
   void write_next() {
     std::string text;
-    state = source.rest(text);
-    if (state != HttpPart::More) source.rest = nullptr;
+    state = source.next_part(text);
+    if (state != HttpPart::More) source.next_part = nullptr;
     if (text.empty() && state != HttpPart::Last) return;
     bytes += text.size();
     parts.push_back({std::move(text), std::make_shared<GzipPart>(gzip)});
@@ -100,7 +100,7 @@ HttpResponse SharedAnswers::add_reader(const std::shared_ptr<Answer>& answer) {
   const auto reader = std::make_shared<Reader>(Reader{.answer = answer});
   answer->readers.push_back(reader);
   return {.headers = answer->source.headers,
-          .rest = [this, reader](std::string& text) { return read(*reader, text); },
+          .next_part = [this, reader](std::string& text) { return read(*reader, text); },
           .shared_part = [reader] { return reader->latest; }};
 }
 

@@ -66,7 +66,7 @@ void walk_chosen_agents(const Page& page, std::function<void(const AgentRecord&)
                      by_name = api::agent_id(name)](const AgentRecord& agent) {
     if (!id.empty() && agent.id != by_id) return;
     if (name.empty() || agent.id == by_name ||
-        (agent.info && same_name(agent.info->hostname.view(), name))) {
+        (agent.info && equals_ignoring_case(agent.info->hostname.view(), name))) {
       visit(agent);
     }
   });

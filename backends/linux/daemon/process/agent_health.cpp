@@ -14,9 +14,9 @@ void AgentHealth::add(NodeId agent, const std::string& folder) {
 }
 
 void AgentHealth::poll() {
-  if (DiskRoom::of(folder_).full()) {
+  if (DiskCapacity::of(folder_).full()) {
     return collector_.run([this] {
-      if (DiskRoom::of(folder_).full()) find_disk_user();
+      if (DiskCapacity::of(folder_).full()) find_disk_user();
       update_problem();
     });
   }
@@ -27,10 +27,10 @@ void AgentHealth::poll() {
 
 std::string AgentHealth::find_problem() const {
   for (const NodeId agent : agents_) {
-    const std::string& write_error = services_.store.obstacle(agent);
+    const std::string& write_error = services_.store.write_error(agent);
     if (!write_error.empty()) return "its checkpoint cannot be written: " + write_error;
   }
-  const std::string lack(DiskRoom::of(folder_).lack());
+  const std::string lack(DiskCapacity::of(folder_).scarce_resource());
   if (lack.empty()) return "";
   return "its disk has no " + lack + " left at " + mount_point_of(folder_) +
          (disk_user_.empty() ? "" : "; " + disk_user_);

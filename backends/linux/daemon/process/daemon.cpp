@@ -366,7 +366,7 @@ Result<void> Daemon::add_frameworks() {
   for (Component* const framework : options_.frameworks) {
     const auto index = static_cast<std::uint32_t>(framework_nodes_.size());
     const NodeId node = framework_nodes_.emplace_back(reactor_.loop().add(*framework));
-    store_.join(node, log);
+    store_.add_node(node, log);
     reactor_.loop().post(node, Boot{Boot::Role::Scheduler, index, 0, {}}, reactor_.clock().now());
   }
   return {};
@@ -380,7 +380,7 @@ void Daemon::announce_leader(Epoch epoch) {
   };
   announce_to(agents_.nodes());
   announce_to(framework_nodes_);
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 std::shared_ptr<HttpExchange> Daemon::track_streams(const HttpRequest& request,
@@ -407,7 +407,7 @@ void Daemon::disconnect_removed_principals(const std::shared_ptr<const Credentia
 
 void Daemon::authenticate(HttpRequest& head,
                           const std::function<void(HttpServer::Admission)>& decided) {
-  if (head.path.find('%') != std::string::npos) head.path = accounts::plain_path(head.path);
+  if (head.path.find('%') != std::string::npos) head.path = accounts::decode_path(head.path);
   const accounts::Route* const route = &access_.route(head);
   if (head.by_socket_file && options_.executor_socket) {
     if (const auto refusal = restrict_to_executors(*route, head))
@@ -429,7 +429,7 @@ void Daemon::authenticate(HttpRequest& head,
     const bool unknown = identity && !identity->has_value() && options_.security.authenticator;
     // Skip the authenticator module for routes that need no credential, so that a health probe does
     // not depend on the external server that the module calls.
-    if (!unknown || route->get == accounts::Need::Nothing ||
+    if (!unknown || route->get_right == accounts::RequiredRight::Nothing ||
         agents_.executors().has_valid_token(head))
       return admit(*route, head, identity, decided);
     module_authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& found) {
@@ -471,13 +471,13 @@ HttpServer::Admission Daemon::admission(const accounts::Route& route, const Http
   using accounts::Handler;
   if (route.handler == Handler::Executors && !head.local &&
       !agents_.executors().has_valid_token(head))
-    return {.refusal = {}, .body = accounts::kShortBodyMax};
+    return {.refusal = {}, .body_bytes_max = accounts::kShortBodyMax};
   if (route.handler == Handler::Calls) {
     if (auto of_agent = agent_api_.admission(head)) return *std::move(of_agent);
   }
   HttpServer::Admission admission = access_.admission(route, head);
   if (route.handler == Handler::Services && !admission.refusal)
-    admission.refusal = ServicesEndpoint::refusal(accounts::route_of(head.path), head);
+    admission.refusal = ServicesEndpoint::refusal(accounts::canonical_path(head.path), head);
   return admission;
 }
 

@@ -43,7 +43,7 @@ void leave_on_sigusr1(const DaemonServices& services, const LocalAgents& agents)
     for (const NodeId node : agents.nodes()) {
       reactor.loop().post(node, UnregisterAgent{}, reactor.clock().now());
     }
-    reactor.turn();
+    reactor.schedule_turn();
     stop_when_empty(reactor, agents);
   });
   struct sigaction action {};

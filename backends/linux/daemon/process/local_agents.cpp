@@ -32,7 +32,7 @@ Result<void> add_cluster(const DaemonOptions& options, std::vector<Record>& reco
   for (Record& record : records) {
     auto* const identity = std::get_if<AgentIdentity>(&record);
     if (identity == nullptr || !identity->agent.valid() || identity->cluster.valid()) continue;
-    const auto cluster = found_cluster(options.work, options.cluster_id);
+    const auto cluster = ensure_cluster_id(options.work, options.cluster_id);
     TRY(cluster);
     identity->cluster = *cluster;
     return log.append(std::vector{RecordLog::encoded(record)});
@@ -199,7 +199,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
       return refuse(checkpoint + ": " + added.error().message);
     }
   }
-  const auto tokens = ExecutorTokens::in(folder);
+  const auto tokens = ExecutorTokens::load_or_create(folder);
   TRY(tokens);
   auto described = agent_info(index, info);
   TRY(described);
@@ -213,8 +213,8 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   const NodeId node = nodes_.emplace_back(new_agent->node());
   Agent& agent = *agents_.emplace_back(std::move(new_agent));
   const std::uint32_t openings = (*log)->openings();
-  services_.store.join(node, *std::move(log));
-  services_.store.insist(node);
+  services_.store.add_node(node, *std::move(log));
+  services_.store.retry_failed_writes(node);
   health_.add(node, folder);
   services_.side.add_local_agent(node);
   // Executors get the listening address, as this machine may not reach the advertised address.

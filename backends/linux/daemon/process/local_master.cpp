@@ -175,7 +175,7 @@ std::vector<std::string> LocalMaster::masters_and_store() const {
   if (!gate_) return all;
   for (const accounts::Account* const master : gate_->keeper().accounts().masters()) {
     for (int offset = 0; offset < accounts::Machine::kPorts; ++offset)
-      all.push_back(master->machine.at(offset));
+      all.push_back(master->machine.address_at(offset));
   }
   return all;
 }
@@ -187,32 +187,33 @@ void LocalMaster::add_network() {
   endpoints_.agents().on_network(
       [this](NodeId node, const std::shared_ptr<PeerSession>& session, std::string_view report) {
         const std::weak_ptr<PeerSession> weak = session;
-        network_->hear({.nodes = {node},
-                        .session = session.get(),
-                        .is_open = [weak] { return !weak.expired() && weak.lock()->is_open(); },
-                        .send =
-                            [weak](const std::string& update) {
-                              if (const auto open = weak.lock(); open && open->is_open())
-                                open->send_network(update);
-                            }},
-                       report);
+        network_->receive_report(
+            {.nodes = {node},
+             .session = session.get(),
+             .is_open = [weak] { return !weak.expired() && weak.lock()->is_open(); },
+             .send =
+                 [weak](const std::string& update) {
+                   if (const auto open = weak.lock(); open && open->is_open())
+                     open->send_network(update);
+                 }},
+            report);
       });
 }
 
 void LocalMaster::add_namespaces() {
   reports_ = std::make_unique<AgentReports>(master_, services_.router);
-  namespaces_ = std::make_unique<MasterNamespaces>(
-      MasterNamespaces::Options{.reactor = services_.reactor,
-                                .log = services_.log,
-                                .master = master_,
-                                .endpoint = endpoints_.schedulers(),
-                                .drain_timeout = options_.services_drain_timeout,
-                                .record_writes = [this] { return services_.store.writes(node_); },
-                                .goes_on = std::bind_front(&LocalMaster::should_continue, this),
-                                .network = *network_,
-                                .side = services_.side,
-                                .reports = *reports_,
-                                .accounts = options_.security.accounts.get()});
+  namespaces_ = std::make_unique<MasterNamespaces>(MasterNamespaces::Options{
+      .reactor = services_.reactor,
+      .log = services_.log,
+      .master = master_,
+      .endpoint = endpoints_.schedulers(),
+      .drain_timeout = options_.services_drain_timeout,
+      .record_writes = [this] { return services_.store.writes(node_); },
+      .should_continue = std::bind_front(&LocalMaster::should_continue, this),
+      .network = *network_,
+      .side = services_.side,
+      .reports = *reports_,
+      .accounts = options_.security.accounts.get()});
   use_ = std::make_unique<MasterUse>(services_.reactor, services_.side, master_);
   services_api_ = std::make_unique<ServicesEndpoint>(
       services_.reactor, *namespaces_, *use_, master_, options_.security, [this] {
@@ -262,7 +263,7 @@ void LocalMaster::write_upkeep_metrics(MetricWriter& out) const {
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
   elected_ = std::move(elected);
   if (!options_.secrets_key.empty()) {
-    const auto key = secrets_key_of(options_).provide();
+    const auto key = secrets_key_of(options_).read_or_create();
     if (!key) return refuse("--secrets-key: " + key.error().message);
   }
   readiness_ = std::make_unique<ReadinessWatch>(
@@ -321,8 +322,8 @@ Result<Election::Tenure> LocalMaster::lead() {
   api::restore_priorities(content->records);
   store_.claimed(*content);
   const auto [cluster, epoch] = content->identity;
-  services_.store.join(node_, candidate_->alone() ? registry : watched);
-  services_.store.elect(node_, epoch, [this] { return election_.has_valid_lease(); });
+  services_.store.add_node(node_, candidate_->alone() ? registry : watched);
+  services_.store.set_leader(node_, epoch, [this] { return election_.has_valid_lease(); });
   namespaces_->begin(*content, watched_put(registry, candidate_->writes()),
                      secrets_key_of(options_));
   services_.reactor.loop().post(
@@ -341,11 +342,11 @@ Result<Election::Tenure> LocalMaster::lead() {
 void LocalMaster::step_down() {
   services_.reactor.loop().post(node_, Deposed{},
                                 master_.leading() ? Time{} : services_.reactor.clock().now());
-  services_.reactor.turn();
+  services_.reactor.schedule_turn();
   namespaces_->end();
   if (gate_) gate_->keeper().step_down();
   if (v0_) v0_->step_down();
-  services_.store.leave(node_);
+  services_.store.remove_node(node_);
   claim_.reset();
   deposed_ = true;
 }
@@ -359,7 +360,7 @@ bool LocalMaster::redirect(const accounts::Route& route, const HttpRequest& requ
     due = services_.reactor.loop().step();
   if (master_.leading() || !route.needs_leader) return false;
   if (route.handler == accounts::Handler::Peers && AgentEndpoint::is_from_agent(request) &&
-      !access_.refusal(accounts::Need::Agent, request))
+      !access_.refusal(accounts::RequiredRight::Agent, request))
     candidate_->note_agent_probe(request.parameter("process"));
   exchange->answer(
       redirect_to_leader(request, candidate_->other_leader(), candidate_->why_no_leader()));
@@ -379,7 +380,7 @@ HttpResponse LocalMaster::report_page(const accounts::Route& route,
 
 bool LocalMaster::handle(const accounts::Route& route, const HttpRequest& request,
                          const std::shared_ptr<HttpExchange>& exchange) {
-  const std::string_view path = accounts::route_of(request.path);
+  const std::string_view path = accounts::canonical_path(request.path);
   switch (route.handler) {
     case accounts::Handler::Peers:
       return endpoints_.agents().handle(request, exchange), true;

@@ -54,7 +54,7 @@ bool MasterEndpoints::handle(const accounts::Route& route, const HttpRequest& re
       return web_.handle(request, exchange);
     case accounts::Handler::Calls:
     case accounts::Handler::Operators:
-      return operators_.handle(accounts::route_of(request.path), request, exchange);
+      return operators_.handle(accounts::canonical_path(request.path), request, exchange);
     default:
       return false;
   }

@@ -28,7 +28,7 @@ class MasterInFolder final : public MasterStore {
         .folder = options_.work,
         .replaced = mandate.replaced,
         .next_lock = leader_lock_path(options_.work, mandate.replaced + 1),
-        .log = {.alone = options_.standby,
+        .log = {.exclusive = options_.standby,
                 .convert = !options_.standby || options_.upgrade_registry,
                 .reserve_bytes = static_cast<std::uint64_t>(options_.disk_reserve_bytes)},
         .limits = {.removed_frameworks_max = options_.policy.completed_frameworks_max,
@@ -69,7 +69,7 @@ class MasterInStore final : public MasterStore {
         log_(log),
         options_(options),
         lock_(std::move(lock)),
-        place_(options.store.url.shown()),
+        place_(options.store.url.display_text()),
         guard_(options.work, place_, options.cluster_id),
         keeper_(std::move(keeper)) {}
 
@@ -87,9 +87,9 @@ class MasterInStore final : public MasterStore {
     return registry_ = std::make_shared<RemoteRegistry>(
                keeper_->store(),
                RemoteRegistry::Options{
-                   .place = place_,
+                   .location = place_,
                    .election_entry = mandate.election_entry,
-                   .patience = options_.store.session_timeout,
+                   .retry_timeout = options_.store.session_timeout,
                    .convert = options_.upgrade_registry,
                    .limits = {.removed_frameworks_max = options_.policy.completed_frameworks_max,
                               .gone_agents_max = options_.policy.gone_agents_max}});

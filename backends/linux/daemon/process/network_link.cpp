@@ -61,11 +61,12 @@ void NetworkLink::send_report() {
     }
   }
   if (parts_.remote_master != nullptr) return parts_.remote_master->send_network_report();
-  parts_.local_master->hear({.nodes = parts_.agents,
-                             .session = this,
-                             .is_open = [] { return true; },
-                             .send = [this](const std::string& bytes) { receive(bytes); }},
-                            to_bytes(report));
+  parts_.local_master->receive_report(
+      {.nodes = parts_.agents,
+       .session = this,
+       .is_open = [] { return true; },
+       .send = [this](const std::string& bytes) { receive(bytes); }},
+      to_bytes(report));
 }
 
 void NetworkLink::write(MetricWriter& out) const {

@@ -80,7 +80,7 @@ void Oversubscription::estimate() {
     services_.reactor.after(std::max(options_.estimate_interval, kIntervalMin),
                             [this] { estimate(); });
     services_.reactor.loop().post(node_, AgentTotal{lent}, services_.reactor.clock().now());
-    services_.reactor.turn();
+    services_.reactor.schedule_turn();
   });
 }
 

@@ -36,7 +36,7 @@ ReadinessWatch::ReadinessWatch(Reactor& reactor, EventLog& log, StoreAccess stor
 }
 
 bool ReadinessWatch::Reading::is_filling() const {
-  return etcd_usage && etcd_usage->share() > EtcdRoom::kShareMax;
+  return etcd_usage && etcd_usage->used_fraction() > EtcdUsage::kUsedFractionMax;
 }
 
 void ReadinessWatch::check() {
@@ -45,7 +45,7 @@ void ReadinessWatch::check() {
       Reactor::BackgroundQueue::DiskUsage,
       [reading, store = store_, key = key_] {
         reading->key = current_key_id(key);
-        if (store.url.kind == StoreUrl::Kind::Etcd) reading->etcd_usage = EtcdRoom::of(store);
+        if (store.url.kind == StoreUrl::Kind::Etcd) reading->etcd_usage = EtcdUsage::query(store);
         if (store.url.kind == StoreUrl::Kind::ZooKeeper)
           reading->log_bytes = zookeeper_log_bytes(store.url);
       },

@@ -27,7 +27,7 @@ class ReadinessWatch {
 
  private:
   struct Reading {
-    std::optional<EtcdRoom> etcd_usage;
+    std::optional<EtcdUsage> etcd_usage;
     // The size of ZooKeeper's logs and snapshots, if it is known.
     std::optional<std::uint64_t> log_bytes;
     std::uint32_t key = 0;

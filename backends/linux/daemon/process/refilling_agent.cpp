@@ -126,7 +126,7 @@ void RefillingAgent::finish(const TaskId& task, const Request& request,
                               Text(api::write_refill({.ticket = request.refill.ticket}))};
     services_.router.send(node_, request.session,
                           services_.reactor.loop().dispatcher().bodies().make(std::move(answer)));
-    services_.reactor.turn();
+    services_.reactor.schedule_turn();
   } else if (const std::string failure = task.name.str() + result.error().message;
              std::exchange(failure_, failure) != failure) {
     services_.log.write(LogLevel::Warning, "refill_failed",

@@ -90,7 +90,7 @@ Result<void> apply_on_disk(const services::DataOrder& order, const std::string& 
     fault_point(kPoints.at(static_cast<std::size_t>(answer.guard.phase)));
   }
   if (order.kind == OrderKind::Ask && answer.guard.may_be_filled(0))
-    answer.bytes = std::max<std::uint64_t>(DiskRoom::of(volume.folder(work)).bytes_free, 1);
+    answer.bytes = std::max<std::uint64_t>(DiskCapacity::of(volume.folder(work)).bytes_free, 1);
   answer.in_use = answer.guard.phase == GuardState::Sealed && has_container_with(work, volume);
   return {};
 }
@@ -330,7 +330,7 @@ HttpServer::Admission VolumeTransfers::admission(const HttpRequest& head) {
   if (find_transfer(head) == nullptr)
     return {.refusal = refused(404, "No volume transfer is waiting for this request")};
   const bool uploads = head.method == "POST" && head.parameter("probe") != "true";
-  return {.refusal = {}, .body = uploads ? SIZE_MAX : 0, .streamed = uploads};
+  return {.refusal = {}, .body_bytes_max = uploads ? SIZE_MAX : 0, .streamed = uploads};
 }
 
 void VolumeTransfers::handle(const HttpRequest& request,

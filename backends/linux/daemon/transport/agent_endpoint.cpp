@@ -121,7 +121,7 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
     if (watch != watch_) return;
     if (misses_++ == misses_max_) {
       reactor_.loop().post(watcher_, PeerSilent{node_, answered_at_}, reactor_.clock().now());
-      reactor_.turn();
+      reactor_.schedule_turn();
     }
     if (const auto session = latest_session_.lock()) session->ping();
     reactor_.after(next,
@@ -132,7 +132,7 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
     answered_at_ = reactor_.clock().now();
     if (std::exchange(misses_, 0) <= misses_max_) return;
     reactor_.loop().post(watcher_, PeerBack{node_}, answered_at_);
-    reactor_.turn();
+    reactor_.schedule_turn();
   }
 
   Reactor& reactor_;

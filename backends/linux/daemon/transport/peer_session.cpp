@@ -207,7 +207,7 @@ void PeerSession::receive(std::string_view frame) {
   }
   const bool is_removal = message.is<ShutdownAgent>() && message.as<ShutdownAgent>().gone;
   router_.deliver(session_, std::move(message));
-  reactor_.turn();
+  reactor_.schedule_turn();
   // The engine must handle the message first, because `removed` makes it close this session.
   if (is_removal && remote_.on_removed) reactor_.post(remote_.on_removed);
 }
@@ -217,7 +217,7 @@ void PeerSession::end() {
   keep_alive();
   router_.end_session(session_);
   if (remote_.on_lost) remote_.on_lost();
-  reactor_.turn();
+  reactor_.schedule_turn();
   open_ = false;
 }
 

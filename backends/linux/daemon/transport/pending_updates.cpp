@@ -79,7 +79,7 @@ void PendingUpdates::send_later(Backlog backlog, Duration delay) {
   if (backlog.updates.empty()) return;
   reactor_.after(delay, [this, backlog = std::move(backlog)]() mutable {
     send_part(std::move(backlog));
-    reactor_.turn();
+    reactor_.schedule_turn();
   });
 }
 

@@ -54,7 +54,7 @@ RemoteMaster::RemoteMaster(Reactor& reactor, SessionRouter& router, EventLog& lo
 RemoteMaster::~RemoteMaster() = default;
 
 Result<void> RemoteMaster::watch_store(const StoreAccess& store, Listed changed) {
-  const auto seen = [this, url = store.url.shown(), changed = std::move(changed)](
+  const auto seen = [this, url = store.url.display_text(), changed = std::move(changed)](
                         const Result<std::vector<std::string>>& masters) {
     if (!masters) return log_error_once(url + ": " + masters.error().message);
     if (masters->empty()) return log_error_once(url + ": no master is listed there");
@@ -146,7 +146,7 @@ void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> strea
   session->begin(router_.connected(from, node_, *session));
   network_session_ = session;
   send_network_report();
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 void RemoteMaster::on_network(std::function<void(std::string_view)> listener,
@@ -169,7 +169,7 @@ void RemoteMaster::carry_side_messages(SideMessages& side) {
 
 void RemoteMaster::fail(NodeId from) {
   router_.unreachable(from, node_);
-  reactor_.turn();
+  reactor_.schedule_turn();
   if (has_other_masters()) search();
 }
 
@@ -232,7 +232,7 @@ void RemoteMaster::switch_leader(const std::string& leader, bool is_new) {
     reactor_.loop().post(agent, LeaderIs{node_, kEpoch}, reactor_.clock().now());
     if (link.cancel) dial_at(agent, leader, 0);
   }
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 // Logs a connection error. Each distinct error is logged only once until a session begins, because

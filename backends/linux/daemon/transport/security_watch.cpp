@@ -99,7 +99,7 @@ struct SecurityWatch::Certificate {
     // short-lived certificate when a third is left, so a timely renewal causes no warning.
     const std::int64_t notice =
         std::min(kExpiryNoticeSecondsMax, (validity.ends_at - validity.begins_at) / 4);
-    const std::string fault = validity.fault();
+    const std::string fault = validity.problem();
     if (fault.empty() && validity.ends_at - now >= notice) return;
     const std::string end = certificate_time(validity.ends_at);
     if (warning == fault + end && now < warned_at + kReminderSeconds) return;

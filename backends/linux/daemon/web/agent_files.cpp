@@ -68,8 +68,9 @@ HttpResponse agent_content(const HttpRequest& request, std::string body,
                         {"Content-Encoding", "identity"},
                         {"Content-Disposition", "attachment; filename*=UTF-8''" + name}};
   }
-  response.rest = [all = std::make_shared<const std::string>(std::move(body)),
-                   place = std::move(place), sent = std::size_t{0}](std::string& text) mutable {
+  response.next_part = [all = std::make_shared<const std::string>(std::move(body)),
+                        place = std::move(place),
+                        sent = std::size_t{0}](std::string& text) mutable {
     text.append(*all, sent, kRelayPartBytes);
     sent += kRelayPartBytes;
     return sent < all->size() ? HttpPart::More : HttpPart::Last;

@@ -21,7 +21,7 @@ bool is_transient(const HttpResponse& answer) {
 }
 
 bool may_have_arrived(const RequestPipeline::Outcome& outcome, std::size_t call) {
-  if (call >= outcome.answers.size()) return outcome.others_sent;
+  if (call >= outcome.answers.size()) return outcome.may_be_handled;
   const HttpResponse& answer = outcome.answers[call];
   if (answer.status == 503 && api::classify_error(answer.body) == ErrorKind::Unavailable)
     return false;
@@ -69,7 +69,7 @@ struct ApiStream::State {
     return closed;
   }
 
-  void rest(std::chrono::nanoseconds span) {
+  void sleep_for(std::chrono::nanoseconds span) {
     std::unique_lock lock(mutex);
     changed.wait_for(lock, span, [this] { return closed; });
   }
@@ -118,12 +118,12 @@ struct ApiStream::State {
     for (auto batch = next_batch(); !batch.empty(); batch = next_batch()) {
       if (!repeats) since = Clock::now();
       const RequestPipeline::Outcome outcome = pipeline->ask(batch);
-      const std::size_t taken = settle(batch, outcome, callbacks);
+      const std::size_t taken = process_answers(batch, outcome, callbacks);
       const HttpResponse* const refusal =
           taken < outcome.answers.size() ? &outcome.answers[taken] : nullptr;
       if (refusal == nullptr && outcome.error.empty()) {
         repeats = false;
-        if (options.pause > Duration()) rest(std::chrono::nanoseconds(options.pause.ns));
+        if (options.pause > Duration()) sleep_for(std::chrono::nanoseconds(options.pause.ns));
         continue;
       }
       if (taken > 0) since = Clock::now();
@@ -132,7 +132,7 @@ struct ApiStream::State {
           spent >= std::chrono::nanoseconds(patience.ns)) {
         return refusal != nullptr ? close_for(*refusal) : close(outcome.error);
       }
-      rest(std::clamp(spent, kRepeatPauseMin, kRepeatPauseMax));
+      sleep_for(std::clamp(spent, kRepeatPauseMin, kRepeatPauseMax));
       const std::lock_guard lock(mutex);
       repeats = !waiting.empty();
     }
@@ -141,7 +141,7 @@ struct ApiStream::State {
   void close_for(const HttpResponse& refusal) {
     // Status 403 means that the daemon is ending the stream. Wait for its last event, which gives
     // the reason.
-    if (refusal.status == 403) rest(kLastEventWait);
+    if (refusal.status == 403) sleep_for(kLastEventWait);
     close("a call was answered with status " + std::to_string(refusal.status) + ": " +
           refusal.body);
   }
@@ -149,8 +149,8 @@ struct ApiStream::State {
   // Processes the answers to `batch`, and returns the number of calls at its start that are done.
   // Each later call is queued again if it cannot have arrived. Otherwise its substitutes, if any,
   // are queued.
-  std::size_t settle(std::vector<std::string>& batch, const RequestPipeline::Outcome& outcome,
-                     const Callbacks& callbacks) {
+  std::size_t process_answers(std::vector<std::string>& batch,
+                              const RequestPipeline::Outcome& outcome, const Callbacks& callbacks) {
     std::size_t taken = 0;
     std::size_t settled = 0;
     for (const HttpResponse& answer : outcome.answers) {
@@ -193,7 +193,7 @@ struct ApiStream::State {
 
 std::string ApiStream::stream_id(const RecordStream& events) {
   for (const auto& [name, value] : events.head().headers) {
-    if (same_name(name, kStreamIdHeader)) return value;
+    if (equals_ignoring_case(name, kStreamIdHeader)) return value;
   }
   return "";
 }

@@ -15,9 +15,9 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
   // Reading from the stream pauses while this many events wait to be handled by the reactor.
   static constexpr std::size_t kUnhandledMax = 1'000;
 
-  Shared(Reactor& its_reactor, Callbacks its_callbacks, Duration pause)
-      : reactor(its_reactor),
-        callbacks(std::move(its_callbacks)),
+  Shared(Reactor& event_reactor, Callbacks stream_callbacks, Duration pause)
+      : reactor(event_reactor),
+        callbacks(std::move(stream_callbacks)),
         stream({.pipelined = false, .pause = pause}) {}
 
   // Passes `text` to the reactor's thread. It is an event record or, if `is_end` is true, the
@@ -47,9 +47,9 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
 
   void read_notice(const HttpHeaders& headers) {
     for (const auto& [name, value] : headers) {
-      if (same_name(name, api::PreemptionNotice::kEnabledHeader))
+      if (equals_ignoring_case(name, api::PreemptionNotice::kEnabledHeader))
         preemption.enabled = value == "true";
-      if (!same_name(name, api::PreemptionNotice::kPriorityMaxHeader)) continue;
+      if (!equals_ignoring_case(name, api::PreemptionNotice::kPriorityMaxHeader)) continue;
       Priority highest = 0;
       const auto read = std::from_chars(value.data(), value.data() + value.size(), highest);
       if (read.ec == std::errc()) preemption.priority_max = highest;

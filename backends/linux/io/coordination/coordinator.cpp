@@ -7,7 +7,7 @@
 
 namespace meseta {
 
-Result<std::shared_ptr<Coordinator>> Coordinator::of(
+Result<std::shared_ptr<Coordinator>> Coordinator::create(
     const StoreAccess& access, [[maybe_unused]] std::function<void()> changed) {
   if (access.url.kind == StoreUrl::Kind::Etcd) {
 #ifdef MESETA_WITH_ETCD

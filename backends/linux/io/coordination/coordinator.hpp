@@ -10,12 +10,14 @@
 //      still has its election entry.
 //   2. A read sees all earlier writes of this client, and all writes of other clients that have
 //      caused a commit of this client to fail.
-//   3. An election entry is removed by leave(), or one session timeout after its process has exited
+//   3. An election entry is removed by leave_election(), or one session timeout after its process
+//   has exited
 //      or lost its connection to the store.
 //   4. Each call blocks for a time that is bounded by the session timeout, and never retries a
 //      commit.
 //
-// The class is thread-safe, but stand(), renew() and leave() may be called by only one thread.
+// The class is thread-safe, but join_election(), renew() and leave_election() may be called by only
+// one thread.
 #pragma once
 
 #include <cstddef>
@@ -82,7 +84,8 @@ class Coordinator {
     std::string why;
   };
   struct ElectionEntry {
-    // The token that the master passed to stand(). Empty if the entry belongs to a Mesos master.
+    // The token that the master passed to join_election(). Empty if the entry belongs to a Mesos
+    // master.
     std::string token;
     std::string info;  // MasterInfo as JSON.
     std::string report;
@@ -91,8 +94,8 @@ class Coordinator {
   // Creates a client for the store, without connecting yet. Returns an error if this build has no
   // client for that kind of store. `changed` is called, from any thread, when the election entries
   // may have changed since they were last read. The call is only a hint, and may be missed.
-  [[nodiscard]] static Result<std::shared_ptr<Coordinator>> of(const StoreAccess& access,
-                                                               std::function<void()> changed = {});
+  [[nodiscard]] static Result<std::shared_ptr<Coordinator>> create(
+      const StoreAccess& access, std::function<void()> changed = {});
   Coordinator() = default;
   Coordinator(const Coordinator&) = delete;
   Coordinator& operator=(const Coordinator&) = delete;
@@ -107,13 +110,14 @@ class Coordinator {
   [[nodiscard]] virtual Outcome commit(const Change& change) = 0;
 
   // Joins the election by adding an entry after all existing entries. Returns the session timeout
-  // that the store has granted. Even after an error, the entry may exist until leave() is called.
-  [[nodiscard]] virtual Result<Duration> stand(const std::string& token,
-                                               const std::string& info) = 0;
+  // that the store has granted. Even after an error, the entry may exist until leave_election() is
+  // called.
+  [[nodiscard]] virtual Result<Duration> join_election(const std::string& token,
+                                                       const std::string& info) = 0;
   // Keeps this client's election entry alive and stores `report` with it. Returns false if the
   // entry no longer exists.
   [[nodiscard]] virtual Result<bool> renew(const std::string& report) = 0;
-  virtual void leave() = 0;
+  virtual void leave_election() = 0;
   [[nodiscard]] virtual Result<std::vector<ElectionEntry>> election_entries() = 0;
   // Returns the `info` of each election entry. This works without the permission to read the
   // registry.

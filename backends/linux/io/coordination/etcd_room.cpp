@@ -23,24 +23,24 @@ std::uint64_t etcd_sample(std::string_view metrics, const std::string& name) {
 
 }  // namespace
 
-std::optional<EtcdRoom> EtcdRoom::in(std::string_view metrics) {
-  EtcdRoom room{.bytes = etcd_sample(metrics, "etcd_mvcc_db_total_size_in_bytes"),
-                .quota_bytes = etcd_sample(metrics, "etcd_server_quota_backend_bytes")};
-  if (room.bytes == 0 || room.quota_bytes == 0) return std::nullopt;
+std::optional<EtcdUsage> EtcdUsage::parse(std::string_view metrics) {
+  EtcdUsage usage{.bytes = etcd_sample(metrics, "etcd_mvcc_db_total_size_in_bytes"),
+                  .quota_bytes = etcd_sample(metrics, "etcd_server_quota_backend_bytes")};
+  if (usage.bytes == 0 || usage.quota_bytes == 0) return std::nullopt;
   if (etcd_sample(metrics, "etcd_debugging_mvcc_compact_revision") == 0)
-    room.uncompacted_revisions = etcd_sample(metrics, "etcd_debugging_mvcc_current_revision");
-  return room;
+    usage.uncompacted_revisions = etcd_sample(metrics, "etcd_debugging_mvcc_current_revision");
+  return usage;
 }
 
-std::optional<EtcdRoom> EtcdRoom::of(const StoreAccess& access) {
-  std::optional<EtcdRoom> fullest;
+std::optional<EtcdUsage> EtcdUsage::query(const StoreAccess& access) {
+  std::optional<EtcdUsage> fullest;
   for (const std::string& server : access.url.servers) {
-    const auto page = HttpClient::of(server, {.tls = access.tls}, {.answer = seconds(1)})
+    const auto page = HttpClient::create(server, {.tls = access.tls}, {.answer = seconds(1)})
                           .and_then([](const HttpClient& client) {
                             return client.ask({.method = "GET", .path = "/metrics"});
                           });
-    const auto room = page ? in(page->body) : std::nullopt;
-    if (room && (!fullest || room->share() > fullest->share())) fullest = room;
+    const auto usage = page ? parse(page->body) : std::nullopt;
+    if (usage && (!fullest || usage->used_fraction() > fullest->used_fraction())) fullest = usage;
   }
   return fullest;
 }

@@ -1,4 +1,4 @@
-// EtcdRoom describes how full an etcd database is, according to the /metrics page of its servers.
+// EtcdUsage describes how full an etcd database is, according to the /metrics page of its servers.
 // Reading that page needs no login.
 #pragma once
 
@@ -10,9 +10,9 @@
 
 namespace meseta {
 
-struct EtcdRoom {
+struct EtcdUsage {
   // A warning is given when the database uses more than this fraction of its quota.
-  static constexpr double kShareMax = 0.7;
+  static constexpr double kUsedFractionMax = 0.7;
 
   std::uint64_t bytes = 0;
   std::uint64_t quota_bytes = 0;
@@ -23,10 +23,10 @@ struct EtcdRoom {
   // Queries all servers and returns the values of the fullest one, or nothing if none answers. Each
   // etcd member has its own database and quota, and one full member stops all writes. This call
   // blocks.
-  [[nodiscard]] static std::optional<EtcdRoom> of(const StoreAccess& access);
-  [[nodiscard]] static std::optional<EtcdRoom> in(std::string_view metrics);
+  [[nodiscard]] static std::optional<EtcdUsage> query(const StoreAccess& access);
+  [[nodiscard]] static std::optional<EtcdUsage> parse(std::string_view metrics);
 
-  [[nodiscard]] double share() const {
+  [[nodiscard]] double used_fraction() const {
     return static_cast<double>(bytes) / static_cast<double>(quota_bytes);
   }
 };

@@ -24,18 +24,19 @@ bool has_winner(const std::vector<ProbedMaster>& masters) {
 MasterFinder::MasterFinder(Options options)
     : options_(std::move(options)), known_(options_.addresses) {}
 
-std::string MasterFinder::shown() const {
-  return options_.addresses.empty() ? options_.store.url.shown()
+std::string MasterFinder::display_text() const {
+  return options_.addresses.empty() ? options_.store.url.display_text()
                                     : boost::join(options_.addresses, ",");
 }
 
 Result<std::vector<std::string>> MasterFinder::addresses() const {
   if (!options_.addresses.empty()) return options_.addresses;
-  auto listed = Coordinator::of(options_.store).and_then([](const auto& store) {
+  auto listed = Coordinator::create(options_.store).and_then([](const auto& store) {
     return master_addresses(*store);
   });
   if (listed && !listed->empty()) return listed;
-  return refuse(shown() + ": " + (listed ? "no master is listed there" : listed.error().message));
+  return refuse(display_text() + ": " +
+                (listed ? "no master is listed there" : listed.error().message));
 }
 
 bool MasterFinder::refresh() {
@@ -67,8 +68,8 @@ std::vector<ProbedMaster> MasterFinder::race(const std::string& first, Duration 
 
 // Probes the known masters in rounds, and reads the store between the rounds. The time limit
 // doubles with each round, because a leader that has not answered may only be slow.
-tl::expected<std::string, MasterFinder::Miss> MasterFinder::leader(Duration patience) {
-  if (!has_choice()) return options_.addresses.front();
+tl::expected<std::string, MasterFinder::NoLeader> MasterFinder::leader(Duration patience) {
+  if (!has_other_masters()) return options_.addresses.front();
   const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(patience.ns);
   for (Duration limit = options_.addresses.empty() ? std::min(kFirstRace, patience) : patience;;) {
     const std::vector<ProbedMaster> masters = race("", limit);
@@ -77,15 +78,15 @@ tl::expected<std::string, MasterFinder::Miss> MasterFinder::leader(Duration pati
     const Duration left{std::chrono::nanoseconds(end - std::chrono::steady_clock::now()).count()};
     const auto is_silent = [](const ProbedMaster& master) { return master.silent; };
     if (left < kLeaderHeadStart || std::none_of(masters.begin(), masters.end(), is_silent)) {
-      return tl::unexpected(miss_of(masters));
+      return tl::unexpected(no_leader_error(masters));
     }
     limit = std::min(limit * 2, left);
   }
 }
 
-MasterFinder::Miss MasterFinder::miss_of(const std::vector<ProbedMaster>& masters) {
+MasterFinder::NoLeader MasterFinder::no_leader_error(const std::vector<ProbedMaster>& masters) {
   const std::lock_guard lock(mutex_);
-  Miss miss{store_error_};
+  NoLeader miss{store_error_};
   for (const ProbedMaster& master : masters) {
     miss.message += (miss.message.empty() ? "" : "; ") + master.address + ": " + master.answer.why;
     miss.electing = miss.electing || master.answer.status != 0;
@@ -101,7 +102,7 @@ void MasterFinder::put_last(const std::string& address) {
 
 // One master can be reachable at several addresses. `address` is probed with a head start, so that
 // it answers first and another address of the same master is not mistaken for a rival.
-std::string MasterFinder::rival_of(const std::string& address) {
+std::string MasterFinder::find_other_leader(const std::string& address) {
   std::vector<ProbedMaster> masters = race(address, kFirstRace);
   if (!has_winner(masters) && refresh()) masters = race(address, kFirstRace);
   const ProbedMaster& first = masters.front();
@@ -109,16 +110,16 @@ std::string MasterFinder::rival_of(const std::string& address) {
 }
 
 HttpClient MasterFinder::client(const std::string& address) const {
-  auto client = HttpClient::of(address, options_.caller, {.answer = options_.timeout});
+  auto client = HttpClient::create(address, options_.caller, {.answer = options_.timeout});
   CHECK(client.has_value());
   return *std::move(client);
 }
 
 HttpClient MasterFinder::leader_client(const std::string& address) {
   HttpClient watchful = client(address);
-  if (!has_choice()) return watchful;
-  watchful.give_up_if([self = shared_from_this()](const std::string& silent) {
-    return !self->rival_of(silent).empty();
+  if (!has_other_masters()) return watchful;
+  watchful.abandon_if([self = shared_from_this()](const std::string& silent) {
+    return !self->find_other_leader(silent).empty();
   });
   return watchful;
 }

@@ -33,7 +33,7 @@ class MasterFinder : public std::enable_shared_from_this<MasterFinder> {
     Caller caller;
     Duration timeout;  // How long a request waits for a master that does not answer.
   };
-  struct Miss {
+  struct NoLeader {
     std::string message;
     bool electing = false;  // True if at least one master answered, although no leader was found.
   };
@@ -41,17 +41,17 @@ class MasterFinder : public std::enable_shared_from_this<MasterFinder> {
   explicit MasterFinder(Options options);
 
   [[nodiscard]] const Options& options() const { return options_; }
-  [[nodiscard]] bool has_choice() const { return options_.addresses.size() != 1; }
+  [[nodiscard]] bool has_other_masters() const { return options_.addresses.size() != 1; }
   // Returns the address list, or the store's URL without its user and password, for use in
   // messages.
-  [[nodiscard]] std::string shown() const;
+  [[nodiscard]] std::string display_text() const;
   // Returns the configured addresses or, if there are none, the addresses that the store currently
   // lists. Returns an error instead of an empty list.
   [[nodiscard]] Result<std::vector<std::string>> addresses() const;
 
   // Returns the address of the leader. The most recently found leader is probed first. The search
   // takes the whole of `patience` only if some master does not answer.
-  [[nodiscard]] tl::expected<std::string, Miss> leader(Duration patience);
+  [[nodiscard]] tl::expected<std::string, NoLeader> leader(Duration patience);
   // Moves `address` to the end of the search order. Call it when a request to that master has
   // failed.
   void put_last(const std::string& address);
@@ -62,14 +62,14 @@ class MasterFinder : public std::enable_shared_from_this<MasterFinder> {
   [[nodiscard]] HttpClient leader_client(const std::string& address);
   // Returns the address of a leader that answers a probe sooner than `address` does, or an empty
   // string if there is no such leader.
-  [[nodiscard]] std::string rival_of(const std::string& address);
+  [[nodiscard]] std::string find_other_leader(const std::string& address);
 
  private:
   [[nodiscard]] std::vector<ProbedMaster> race(const std::string& first, Duration limit);
   // Reads the list of masters from the store again. Returns true if it names a master that was not
   // known before.
   bool refresh();
-  [[nodiscard]] Miss miss_of(const std::vector<ProbedMaster>& masters);
+  [[nodiscard]] NoLeader no_leader_error(const std::vector<ProbedMaster>& masters);
 
   const Options options_;
   std::mutex mutex_;

@@ -12,14 +12,14 @@ namespace meseta {
 
 namespace {
 
-constexpr std::chrono::milliseconds kCalmPoll(60'000);
+constexpr std::chrono::milliseconds kNormalPoll(60'000);
 constexpr std::chrono::milliseconds kUrgentPoll(4'000);
 constexpr std::chrono::milliseconds kPauseAfterRead(20);
 constexpr std::chrono::milliseconds kPauseAfterFailedRead(500);
 
 // Returns a duration between half of `span` and all of `span`. The last digits of the clock serve
 // as the random value, because they differ between machines.
-std::chrono::milliseconds scattered(std::chrono::milliseconds span) {
+std::chrono::milliseconds with_jitter(std::chrono::milliseconds span) {
   const auto now = std::chrono::steady_clock::now().time_since_epoch();
   return span - span * (now / std::chrono::microseconds(1) % 500) / 1'000;
 }
@@ -43,7 +43,8 @@ Result<std::vector<std::string>> master_addresses(Coordinator& store) {
 
 Result<std::unique_ptr<MasterWatch>> MasterWatch::start(const StoreAccess& access, Seen seen) {
   std::unique_ptr<MasterWatch> watch(new MasterWatch);
-  auto store = Coordinator::of(access, [self = watch.get()] { self->set(self->hinted_, true); });
+  auto store =
+      Coordinator::create(access, [self = watch.get()] { self->set(self->hinted_, true); });
   TRY(store);
   watch->store_ = *std::move(store);
   watch->thread_ = std::thread(&MasterWatch::run, watch.get(), std::move(seen));
@@ -76,12 +77,12 @@ void MasterWatch::run(const Seen& seen) {
     // Setting a new watch on the store can fail silently. So the long wait is used only after two
     // successful reads in a row.
     if (std::exchange(was_read, masters.has_value()) && masters) {
-      changed_.wait_for(lock, scattered(kCalmPoll),
+      changed_.wait_for(lock, with_jitter(kNormalPoll),
                         [this] { return ended_ || hinted_ || urgent_; });
     }
     // All agents lose their leader at the same moment. The random wait keeps them from all reading
     // the store at once.
-    changed_.wait_for(lock, scattered(kUrgentPoll), [this] { return ended_ || hinted_; });
+    changed_.wait_for(lock, with_jitter(kUrgentPoll), [this] { return ended_ || hinted_; });
   }
 }
 

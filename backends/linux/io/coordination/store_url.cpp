@@ -38,7 +38,7 @@ std::string StoreUrl::server_list() const {
   return list;
 }
 
-std::string StoreUrl::shown() const {
+std::string StoreUrl::display_text() const {
   return (kind == Kind::ZooKeeper ? "zk://" : "etcd://") + server_list() + path;
 }
 

@@ -27,7 +27,7 @@ struct StoreUrl {
 
   [[nodiscard]] std::string server_list() const;
   // Returns the URL without the user and password, for use in pages, logs and errors.
-  [[nodiscard]] std::string shown() const;
+  [[nodiscard]] std::string display_text() const;
 };
 
 [[nodiscard]] bool is_store_url(std::string_view text);

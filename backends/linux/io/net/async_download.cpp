@@ -13,13 +13,13 @@ AsyncDownload::AsyncDownload(Reactor& reactor, const Caller& caller, Duration si
       connection_(std::make_shared<ClientConnection>(reactor.io(), caller)) {}
 
 AsyncDownload::~AsyncDownload() {
-  *wanted_ = false;
-  connection_->socket()->cut();
+  *alive_ = false;
+  connection_->socket()->abort();
 }
 
 void AsyncDownload::begin(const std::string& address, const std::string& target,
                           std::function<void(Result<unsigned>)> answered) {
-  const auto finish = [connection = connection_, wanted = wanted_,
+  const auto finish = [connection = connection_, wanted = alive_,
                        answered = std::move(answered)](const Result<void>& head) {
     if (!*wanted) return;
     connection->socket()->expires_never();
@@ -27,9 +27,9 @@ void AsyncDownload::begin(const std::string& address, const std::string& target,
   };
   const HttpRequest request{.method = "GET", .path = target, .headers = {{"Connection", "close"}}};
   connection_->socket()->expires_after(silence_max_);
-  connection_->socket()->connect(address, [this, connection = connection_, wanted = wanted_,
-                                           address, request, finish](const Result<void>& ready) {
-    if (!*wanted) return connection->socket()->cut();
+  connection_->socket()->connect(address, [this, connection = connection_, wanted = alive_, address,
+                                           request, finish](const Result<void>& ready) {
+    if (!*wanted) return connection->socket()->abort();
     if (!ready) return finish(ready);
     connection->socket()->expires_after(silence_max_);
     connection->ask(host_header(address), request, finish);
@@ -37,17 +37,17 @@ void AsyncDownload::begin(const std::string& address, const std::string& target,
 }
 
 void AsyncDownload::read(std::function<void(Result<std::string>)> done) {
-  auto finish = [connection = connection_, wanted = wanted_,
+  auto finish = [connection = connection_, wanted = alive_,
                  done = std::move(done)](const Result<void>& got) {
     if (!*wanted) return;
     connection->socket()->expires_never();
     done(got.map([&] { return std::exchange(connection->body(), {}); }));
   };
-  if (whole()) return reactor_.post([finish] { finish({}); });
+  if (is_complete()) return reactor_.post([finish] { finish({}); });
   connection_->socket()->expires_after(silence_max_);
   connection_->read_body(1, std::move(finish));
 }
 
-bool AsyncDownload::whole() const { return connection_->whole(); }
+bool AsyncDownload::is_complete() const { return connection_->is_complete(); }
 
 }  // namespace meseta

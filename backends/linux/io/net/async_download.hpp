@@ -35,13 +35,13 @@ class AsyncDownload {
              std::function<void(Result<unsigned> status)> answered);
   // Calls `done` with the next part of the body. The part is empty only at the end of the body.
   void read(std::function<void(Result<std::string> part)> done);
-  [[nodiscard]] bool whole() const;
+  [[nodiscard]] bool is_complete() const;
 
  private:
   Reactor& reactor_;
   Duration silence_max_;
   std::shared_ptr<ClientConnection> connection_;
-  std::shared_ptr<bool> wanted_ = std::make_shared<bool>(true);
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 
 }  // namespace meseta

@@ -11,8 +11,8 @@ namespace meseta {
 
 namespace {
 
-void async_ask(Reactor& reactor, const AsyncGet& request, HttpRequest message,
-               std::function<void(ErrorOr<HttpResponse>)> done) {
+void async_send(Reactor& reactor, const AsyncGet& request, HttpRequest message,
+                std::function<void(ErrorOr<HttpResponse>)> done) {
   message.path = request.target;
   message.headers.emplace_back("Connection", "close");
   const auto connection = std::make_shared<ClientConnection>(
@@ -21,7 +21,7 @@ void async_ask(Reactor& reactor, const AsyncGet& request, HttpRequest message,
   // rely on the reference counts of the objects that `done` holds.
   const auto pending = std::make_shared<decltype(done)>(std::move(done));
   const auto finish = [connection, pending](const Result<void>& read) {
-    connection->socket()->cut();
+    connection->socket()->abort();
     if (!read)
       return (*pending)(refuse_as(connection->socket()->error_kind(), read.error().message));
     (*pending)(
@@ -42,14 +42,14 @@ void async_ask(Reactor& reactor, const AsyncGet& request, HttpRequest message,
 
 void async_get(Reactor& reactor, const AsyncGet& request,
                std::function<void(ErrorOr<HttpResponse>)> done) {
-  async_ask(reactor, request, {.method = "GET"}, std::move(done));
+  async_send(reactor, request, {.method = "GET"}, std::move(done));
 }
 
 void async_post(Reactor& reactor, const AsyncGet& request, HttpHeaders headers, std::string body,
                 std::function<void(ErrorOr<HttpResponse>)> done) {
-  async_ask(reactor, request,
-            {.method = "POST", .headers = std::move(headers), .body = std::move(body)},
-            std::move(done));
+  async_send(reactor, request,
+             {.method = "POST", .headers = std::move(headers), .body = std::move(body)},
+             std::move(done));
 }
 
 }  // namespace meseta

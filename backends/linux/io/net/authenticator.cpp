@@ -34,14 +34,14 @@ std::string Authenticator::digest_of(const Credential& credential) const {
   return {digest.begin(), digest.begin() + size};
 }
 
-void Authenticator::follow_file() {
+void Authenticator::refresh_credentials() {
   if (!file_) return;
   const auto before = std::exchange(credentials_, file_->get());
   if (before != credentials_) known_.clear();
 }
 
 void Authenticator::identify(const HttpRequest& request, Identified identified) {
-  follow_file();
+  refresh_credentials();
   if (credentials_->empty()) return identified(std::nullopt);
   const auto credential = basic_credential(request.credentials("Basic"));
   if (!credential) return identified(std::nullopt);
@@ -70,7 +70,7 @@ void Authenticator::verify_next() {
         *valid = credentials->matches(credential);
       },
       [this, digest, valid, used = credentials_] {
-        follow_file();
+        refresh_credentials();
         if (used != credentials_) return verify_next();
         verified(digest, *valid);
       });

@@ -52,7 +52,7 @@ class Authenticator {
   };
 
   [[nodiscard]] std::string digest_of(const Credential& credential) const;
-  void follow_file();
+  void refresh_credentials();
   void verify_next();
   void verified(const std::string& digest, bool valid);
 

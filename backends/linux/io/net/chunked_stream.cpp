@@ -24,9 +24,9 @@ void ChunkedStream::write(std::string text) {
   std::array<char, 2 * sizeof(std::size_t)> size{};
   unsent_.append(size.data(), std::to_chars(size.begin(), size.end(), text.size(), 16).ptr);
   unsent_.append("\r\n").append(text).append("\r\n");
-  if (unsent_.size() > unsent_max_ + allowed_) {
+  if (unsent_.size() > unsent_max_ + extra_unsent_) {
     overflowed_();
-    return cut();
+    return abort();
   }
   if (std::exchange(writing_, true)) return;
   asio::post(socket_->get_executor(), [self = shared_from_this()] { self->write_next(); });
@@ -34,7 +34,7 @@ void ChunkedStream::write(std::string text) {
 
 void ChunkedStream::when_sent(std::function<void()> sent) {
   sent_.push_back(std::move(sent));
-  if (!writing_ || closing_) tell_sent();
+  if (!writing_ || closing_) notify_sent();
 }
 
 void ChunkedStream::close() {
@@ -42,10 +42,10 @@ void ChunkedStream::close() {
   if (!writing_) write_next();
 }
 
-void ChunkedStream::cut() {
+void ChunkedStream::abort() {
   closing_ = true;
   socket_->close();
-  tell_sent();
+  notify_sent();
   if (closed_) asio::post(socket_->get_executor(), std::exchange(closed_, nullptr));
 }
 
@@ -58,7 +58,7 @@ void ChunkedStream::write_next() {
   } else if (closing_) {
     writing_ = true;
     asio::async_write(*socket_, asio::buffer(kLastChunk),
-                      [self = shared_from_this()](error_code, std::size_t) { self->cut(); });
+                      [self = shared_from_this()](error_code, std::size_t) { self->abort(); });
   }
 }
 
@@ -67,13 +67,13 @@ void ChunkedStream::send() {
                     [self = shared_from_this()](error_code error, std::size_t) {
                       std::string().swap(self->sending_);
                       self->writing_ = false;
-                      if (error) return self->cut();
-                      if (self->unsent_.empty()) self->tell_sent();
+                      if (error) return self->abort();
+                      if (self->unsent_.empty()) self->notify_sent();
                       self->write_next();
                     });
 }
 
-void ChunkedStream::tell_sent() {
+void ChunkedStream::notify_sent() {
   for (auto& sent : std::exchange(sent_, {})) asio::post(socket_->get_executor(), std::move(sent));
 }
 
@@ -81,7 +81,7 @@ void ChunkedStream::tell_sent() {
 void ChunkedStream::await_disconnect() {
   socket_->async_read_some(asio::buffer(ignored_),
                            [self = shared_from_this()](error_code error, std::size_t) {
-                             if (error) return self->cut();
+                             if (error) return self->abort();
                              self->await_disconnect();
                            });
 }

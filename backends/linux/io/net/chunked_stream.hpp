@@ -36,18 +36,18 @@ class ChunkedStream final : public HttpStream, public std::enable_shared_from_th
   void when_sent(std::function<void()> sent) override;
   void close() override;
   void on_closed(std::function<void()> closed) override { closed_ = std::move(closed); }
-  void cut() override;
-  void allow_unsent(std::size_t bytes) override { allowed_ = bytes; }
+  void abort() override;
+  void allow_unsent(std::size_t bytes) override { extra_unsent_ = bytes; }
 
  private:
   void write_next();
   void send();
-  void tell_sent();
+  void notify_sent();
   void await_disconnect();
 
   std::shared_ptr<Socket> socket_;
   std::size_t unsent_max_;
-  std::size_t allowed_ = 0;  // The number of bytes that may wait in addition to `unsent_max_`.
+  std::size_t extra_unsent_ = 0;  // The number of bytes that may wait in addition to `unsent_max_`.
   std::function<void()> overflowed_;
   std::string unsent_;
   std::string sending_;

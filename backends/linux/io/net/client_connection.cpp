@@ -42,8 +42,8 @@ ClientConnection::ClientConnection(boost::asio::io_context& io, const Caller& ca
 
 ClientConnection::~ClientConnection() = default;
 
-std::string ClientConnection::first_lines(const std::string& host,
-                                          const HttpRequest& request) const {
+std::string ClientConnection::request_head(const std::string& host,
+                                           const HttpRequest& request) const {
   std::string text = request.method + " " + request.path;
   if (!request.query.empty()) text += "?" + request.query;
   text += " HTTP/1.1\r\nHost: " + host + "\r\n";
@@ -55,7 +55,7 @@ std::string ClientConnection::first_lines(const std::string& host,
 
 void ClientConnection::send(const std::string& host, const HttpRequest& request, bool chunked,
                             Done done) {
-  std::string text = first_lines(host, request);
+  std::string text = request_head(host, request);
   if (chunked) return write(text + "Transfer-Encoding: chunked\r\n\r\n", std::move(done));
   if (!request.body.empty() || request.method == "POST" || request.method == "PUT") {
     text += "Content-Length: " + std::to_string(request.body.size()) + "\r\n";
@@ -65,7 +65,7 @@ void ClientConnection::send(const std::string& host, const HttpRequest& request,
 
 void ClientConnection::send_each(const std::string& host, const HttpRequest& request,
                                  std::span<const std::string> bodies, Done done) {
-  const std::string head = first_lines(host, request) + "Content-Length: ";
+  const std::string head = request_head(host, request) + "Content-Length: ";
   std::string text;
   for (const std::string& body : bodies) {
     text.append(head).append(std::to_string(body.size())).append("\r\n\r\n").append(body);
@@ -93,7 +93,7 @@ bool ClientConnection::take_short_answer() {
   if (answer_->buffer.size() == 0) return false;
   error_code error;
   const std::size_t used = answer_->parser->put(answer_->buffer.data(), error);
-  const bool taken = !error && whole();
+  const bool taken = !error && is_complete();
   taken ? answer_->buffer.consume(used) : answer_->begin();
   return taken;
 }
@@ -106,16 +106,16 @@ void ClientConnection::ask(const std::string& host, const HttpRequest& request, 
 }
 
 void ClientConnection::read_body(std::size_t bytes, Done done) {
-  if (body_.size() >= bytes || whole()) return done({});
+  if (body_.size() >= bytes || is_complete()) return done({});
   // Without this reservation, Beast would read only 512 bytes at a time.
   answer_->buffer.reserve(Answer::kReadBytes);
   answer_->part.resize(Answer::kReadBytes);
-  auto& room = answer_->parser->get().body();
-  room = {.data = answer_->part.data(), .size = Answer::kReadBytes};
+  auto& body_buffer = answer_->parser->get().body();
+  body_buffer = {.data = answer_->part.data(), .size = Answer::kReadBytes};
   http::async_read_some(
       *socket_, answer_->buffer, *answer_->parser,
-      as_result([this, bytes, &room, done = std::move(done)](const Result<void>& read) {
-        body_.append(answer_->part, 0, Answer::kReadBytes - room.size);
+      as_result([this, bytes, &body_buffer, done = std::move(done)](const Result<void>& read) {
+        body_.append(answer_->part, 0, Answer::kReadBytes - body_buffer.size);
         if (!read) return done(read);
         read_body(bytes, done);
       }));
@@ -154,12 +154,12 @@ std::optional<std::string> ClientConnection::redirection() const {
   return place.substr(2);
 }
 
-bool ClientConnection::whole() const { return answer_->parser->is_done(); }
+bool ClientConnection::is_complete() const { return answer_->parser->is_done(); }
 
 bool ClientConnection::reuse() { return answer_->buffer.size() == 0 && next_answer(); }
 
 bool ClientConnection::next_answer() {
-  if (!whole() || !answer_->parser->keep_alive()) return false;
+  if (!is_complete() || !answer_->parser->keep_alive()) return false;
   answer_->begin();
   body_.clear();
   return true;

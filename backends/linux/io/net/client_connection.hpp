@@ -60,7 +60,7 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
   // Returns the part of the response body that has been read. The caller may remove the bytes that
   // it has used.
   [[nodiscard]] std::string& body() { return body_; }
-  [[nodiscard]] bool whole() const;
+  [[nodiscard]] bool is_complete() const;
   // Discards a complete response, so that send() can be called again. Returns false if the
   // connection cannot be used for another request.
   [[nodiscard]] bool reuse();
@@ -71,7 +71,7 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
  private:
   struct Answer;
 
-  [[nodiscard]] std::string first_lines(const std::string& host, const HttpRequest& request) const;
+  [[nodiscard]] std::string request_head(const std::string& host, const HttpRequest& request) const;
   void write(std::string text, Done done);
   [[nodiscard]] Socket::Done as_result(Done done);
 

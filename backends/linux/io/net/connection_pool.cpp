@@ -15,58 +15,59 @@ std::shared_ptr<void> ConnectionPool::count(const std::shared_ptr<ConnectionPool
   return {nullptr, [pool](void*) { --pool->connections_; }};
 }
 
-std::shared_ptr<void> ConnectionPool::count_lasting(const std::shared_ptr<ConnectionPool>& pool) {
-  ++pool->lasting_;
-  return {nullptr, [pool](void*) { --pool->lasting_; }};
+std::shared_ptr<void> ConnectionPool::count_long_lived(
+    const std::shared_ptr<ConnectionPool>& pool) {
+  ++pool->long_lived_;
+  return {nullptr, [pool](void*) { --pool->long_lived_; }};
 }
 
 bool ConnectionPool::has_room_for_session(std::size_t observers, bool replaces) const {
   const std::size_t overlap = replaces ? std::max<std::size_t>(spare_ / 4, 1) : 0;
-  return lasting_ < connections_max_ + std::min(observers, spare_) + overlap;
+  return long_lived_ < connections_max_ + std::min(observers, spare_) + overlap;
 }
 
 bool ConnectionPool::has_room_for_observer(std::size_t coming) const {
-  return lasting_ + coming < connections_max_ + spare_;
+  return long_lived_ + coming < connections_max_ + spare_;
 }
 
 void ConnectionPool::make_room() {
   const std::size_t most =
-      std::clamp(lasting_ + spare_, connections_max_, connections_max_ + 2 * spare_);
+      std::clamp(long_lived_ + spare_, connections_max_, connections_max_ + 2 * spare_);
   if (connections_ <= most) return;
-  Place& oldest = *(others_.size() > spare_ / 4 || useful_.empty() ? others_ : useful_).front();
-  oldest.leave();
+  IdleEntry& oldest = *(others_.size() > spare_ / 4 || useful_.empty() ? others_ : useful_).front();
+  oldest.set_busy();
   oldest.close_();
   closed_();
 }
 
-ConnectionPool::Place::Place(ConnectionPool& pool, std::function<void()> close)
+ConnectionPool::IdleEntry::IdleEntry(ConnectionPool& pool, std::function<void()> close)
     : pool_(pool), close_(std::move(close)) {}
 
-void ConnectionPool::Place::wait() {
-  if (in_ != &self_) return;
+void ConnectionPool::IdleEntry::set_idle() {
+  if (list_ != &self_) return;
   enter();
-  if (!kept()) pool_.make_room();
+  if (!is_pinned()) pool_.make_room();
 }
 
-void ConnectionPool::Place::keep() {
-  ++keepers_;
-  if (in_ != &self_) enter();
+void ConnectionPool::IdleEntry::pin() {
+  ++pins_;
+  if (list_ != &self_) enter();
 }
 
-void ConnectionPool::Place::release() {
-  --keepers_;
-  if (in_ != &self_) enter();
+void ConnectionPool::IdleEntry::unpin() {
+  --pins_;
+  if (list_ != &self_) enter();
 }
 
-void ConnectionPool::Place::enter() {
-  leave();
-  in_ = useful_ ? &pool_.useful_ : &pool_.others_;
-  if (kept()) in_ = &pool_.kept_;
-  in_->splice(in_->end(), self_);
+void ConnectionPool::IdleEntry::enter() {
+  set_busy();
+  list_ = useful_ ? &pool_.useful_ : &pool_.others_;
+  if (is_pinned()) list_ = &pool_.pinned_;
+  list_->splice(list_->end(), self_);
 }
 
-void ConnectionPool::Place::leave() {
-  if (in_ != &self_) self_.splice(self_.begin(), *std::exchange(in_, &self_), at_);
+void ConnectionPool::IdleEntry::set_busy() {
+  if (list_ != &self_) self_.splice(self_.begin(), *std::exchange(list_, &self_), position_);
 }
 
 bool ByteBudget::Share::set(ByteBudget& budget, std::size_t bytes) {

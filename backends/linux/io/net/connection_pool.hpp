@@ -4,7 +4,7 @@
 // An idle connection has no timeout, because a client that reused it just as it was closed would
 // lose its call. Instead, when there are too many connections, the server closes the connection
 // that has been idle the longest. Connections on which a call was accepted are closed last, because
-// their clients have authenticated. A connection that is marked with keep() is never closed.
+// their clients have authenticated. A connection that is marked with pin() is never closed.
 //
 // Streams and upgraded connections are called lasting connections. They stay open and could use up
 // the whole limit. So the pool always allows some spare connections in addition to them, even above
@@ -32,7 +32,7 @@ class ConnectionPool {
   [[nodiscard]] static std::shared_ptr<void> count(const std::shared_ptr<ConnectionPool>& pool);
   // Additionally counts one connection as lasting until the returned handle is destroyed. Call it
   // when the connection becomes a stream or is upgraded.
-  [[nodiscard]] static std::shared_ptr<void> count_lasting(
+  [[nodiscard]] static std::shared_ptr<void> count_long_lived(
       const std::shared_ptr<ConnectionPool>& pool);
 
   [[nodiscard]] std::size_t connections() const { return connections_; }
@@ -45,24 +45,24 @@ class ConnectionPool {
   [[nodiscard]] bool has_room_for_observer(std::size_t coming) const;
 
   // A connection's entry in the list of idle connections.
-  class Place {
+  class IdleEntry {
    public:
     // The pool calls `close` to close the connection. `close` must not destroy this Place.
-    Place(ConnectionPool& pool, std::function<void()> close);
-    ~Place() { leave(); }
-    Place(const Place&) = delete;
-    Place& operator=(const Place&) = delete;
+    IdleEntry(ConnectionPool& pool, std::function<void()> close);
+    ~IdleEntry() { set_busy(); }
+    IdleEntry(const IdleEntry&) = delete;
+    IdleEntry& operator=(const IdleEntry&) = delete;
 
-    void wait();   // Marks the connection as idle. The pool may close it immediately.
-    void leave();  // Marks the connection as busy, so that the pool does not close it.
+    void set_idle();  // Marks the connection as idle. The pool may close it immediately.
+    void set_busy();  // Marks the connection as busy, so that the pool does not close it.
     // Records that a call was accepted on the connection, so that the pool prefers to close other
     // connections.
     void set_useful() { useful_ = true; }
-    // Protects the connection from being closed by the pool, until each keep() has been matched by
-    // a release().
-    void keep();
-    void release();
-    [[nodiscard]] bool kept() const { return keepers_ > 0; }
+    // Protects the connection from being closed by the pool, until each pin() has been matched by
+    // a unpin().
+    void pin();
+    void unpin();
+    [[nodiscard]] bool is_pinned() const { return pins_ > 0; }
 
    private:
     friend class ConnectionPool;
@@ -70,13 +70,13 @@ class ConnectionPool {
 
     ConnectionPool& pool_;
     std::function<void()> close_;
-    std::list<Place*> self_{this};
-    std::list<Place*>::iterator at_ = self_.begin();
+    std::list<IdleEntry*> self_{this};
+    std::list<IdleEntry*>::iterator position_ = self_.begin();
     // The list that currently holds this Place: `self_` while the connection is busy, and one of
     // the pool's lists while it is idle.
-    std::list<Place*>* in_ = &self_;
+    std::list<IdleEntry*>* list_ = &self_;
     bool useful_ = false;
-    std::size_t keepers_ = 0;
+    std::size_t pins_ = 0;
   };
 
  private:
@@ -86,12 +86,12 @@ class ConnectionPool {
   std::size_t spare_;
   std::function<void()> closed_;
   std::size_t connections_ = 0;
-  std::size_t lasting_ = 0;
+  std::size_t long_lived_ = 0;
   // The idle connections that are neither useful nor kept. In each of the three lists, the
   // connection that has been idle the longest is first.
-  std::list<Place*> others_;
-  std::list<Place*> useful_;
-  std::list<Place*> kept_;
+  std::list<IdleEntry*> others_;
+  std::list<IdleEntry*> useful_;
+  std::list<IdleEntry*> pinned_;
 };
 
 // A ByteBudget is a limited number of bytes that several holders share.

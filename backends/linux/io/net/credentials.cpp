@@ -49,7 +49,7 @@ Result<Credentials> Credentials::parse(std::string_view json) {
       return refuse("column " + std::to_string(item.column) + ": '" + *principal +
                     "': " + is_hash.error().message);
     }
-    if (*is_hash) credentials.a_hash_ = *secret;
+    if (*is_hash) credentials.decoy_hash_ = *secret;
     if (!credentials.secrets_.emplace(*principal, *secret).second) {
       return refuse("column " + std::to_string(item.column) + ": '" + *principal +
                     "': the principal is listed twice");
@@ -67,7 +67,7 @@ bool Credentials::matches(const Credential& given) const {
   if (same_secret(given.secret, known) && found != secrets_.end()) return true;
   // Verify a hash even though the result is not needed, so that the response time does not reveal
   // which principals exist.
-  if (has_hashes()) std::ignore = matches_hash(given.secret, a_hash_);
+  if (has_hashes()) std::ignore = matches_hash(given.secret, decoy_hash_);
   return false;
 }
 

@@ -31,7 +31,7 @@ class Credentials {
   // Returns true if `given` has a known principal and the correct secret. With hashed secrets this
   // takes milliseconds, and equally long for an unknown principal.
   [[nodiscard]] bool matches(const Credential& given) const;
-  [[nodiscard]] bool has_hashes() const { return !a_hash_.empty(); }
+  [[nodiscard]] bool has_hashes() const { return !decoy_hash_.empty(); }
   // Returns the secret or hash of `principal` as it is written in the file, or nothing if the
   // principal is unknown.
   [[nodiscard]] std::optional<std::string> stored_secret(const std::string& principal) const;
@@ -41,7 +41,7 @@ class Credentials {
   std::map<std::string, std::string> secrets_;  // Maps each principal to its secret or hash.
   // Any one of the hashed secrets, which matches() verifies to make failures take equally long.
   // Empty if no secret is a hash.
-  std::string a_hash_;
+  std::string decoy_hash_;
 };
 
 // Decodes the base64 credential of a basic authentication `Authorization` header (RFC 7617).

@@ -52,7 +52,7 @@ Result<std::string> read_key(const std::string& path) {
 
 }  // namespace
 
-Result<ExecutorTokens> ExecutorTokens::in(const std::string& folder) {
+Result<ExecutorTokens> ExecutorTokens::load_or_create(const std::string& folder) {
   const std::string path = folder + "/token_key";
   auto key = read_key(path);
   if (key && key->empty()) {
@@ -64,21 +64,21 @@ Result<ExecutorTokens> ExecutorTokens::in(const std::string& folder) {
 }
 
 std::string ExecutorTokens::issue(const Claims& claims) const {
-  jwt_t* made = nullptr;
-  CHECK(jwt_new(&made) == 0);
-  const Jwt jwt(made);
-  jwt_add_grant(made, "fid", claims.framework.c_str());
-  jwt_add_grant(made, "eid", claims.executor.c_str());
-  jwt_add_grant(made, "cid", claims.container.c_str());
-  jwt_set_alg(made, JWT_ALG_HS256, bytes(key_), static_cast<int>(key_.size()));
-  char* const text = jwt_encode_str(made);
+  jwt_t* new_jwt = nullptr;
+  CHECK(jwt_new(&new_jwt) == 0);
+  const Jwt jwt(new_jwt);
+  jwt_add_grant(new_jwt, "fid", claims.framework.c_str());
+  jwt_add_grant(new_jwt, "eid", claims.executor.c_str());
+  jwt_add_grant(new_jwt, "cid", claims.container.c_str());
+  jwt_set_alg(new_jwt, JWT_ALG_HS256, bytes(key_), static_cast<int>(key_.size()));
+  char* const text = jwt_encode_str(new_jwt);
   CHECK(text != nullptr);
   std::string token(text);
   std::free(text);
   return token;
 }
 
-std::optional<ExecutorTokens::Claims> ExecutorTokens::claims(const std::string& token) const {
+std::optional<ExecutorTokens::Claims> ExecutorTokens::verify(const std::string& token) const {
   jwt_t* read = nullptr;
   if (jwt_decode(&read, token.c_str(), bytes(key_), static_cast<int>(key_.size())) != 0) {
     return std::nullopt;

@@ -23,11 +23,11 @@ class ExecutorTokens {
   };
 
   // Loads the signing key from `folder`, or creates it there if it does not exist.
-  [[nodiscard]] static Result<ExecutorTokens> in(const std::string& folder);
+  [[nodiscard]] static Result<ExecutorTokens> load_or_create(const std::string& folder);
 
   [[nodiscard]] std::string issue(const Claims& claims) const;
   // Verifies `token` and returns its claims. Returns nothing if this agent did not issue the token.
-  [[nodiscard]] std::optional<Claims> claims(const std::string& token) const;
+  [[nodiscard]] std::optional<Claims> verify(const std::string& token) const;
 
  private:
   explicit ExecutorTokens(std::string key) : key_(std::move(key)) {}

@@ -165,11 +165,11 @@ void report_refusal(const std::shared_ptr<ClientConnection>& connection, const D
   connection->read_body(1, [=](const Result<void>&) {
     connection->socket()->close();
     const std::string& body = connection->body();
-    const std::string said =
+    const std::string reason =
         body.substr(0, std::min(body.find('\n'), std::size_t{kUpgradeLimits.head_bytes_max}));
     const std::string target = connection->redirection().value_or("");
     const std::string leader = target.substr(0, target.find('/'));
-    dialed(refuse(said.empty() ? connection->status_line() : said),
+    dialed(refuse(reason.empty() ? connection->status_line() : reason),
            is_address(leader) ? leader : "", connection->head().status);
   });
 }
@@ -186,23 +186,23 @@ std::function<void()> dial(Reactor& reactor, const std::string& address, const C
   const auto connection =
       open ? open : std::make_shared<ClientConnection>(reactor.io(), caller, kUpgradeLimits);
   const auto wanted = std::make_shared<bool>(true);
-  const Dialed tell = [wanted, dialed = std::move(dialed)](auto stream, const std::string& redirect,
-                                                           unsigned status) {
+  const Dialed notify = [wanted, dialed = std::move(dialed)](
+                            auto stream, const std::string& redirect, unsigned status) {
     if (*wanted) dialed(std::move(stream), redirect, status);
   };
-  const auto answered = [connection, tell](const Result<void>& head) {
+  const auto answered = [connection, notify](const Result<void>& head) {
     if (!head) {
       connection->socket()->close();
-      return tell(tl::unexpected(head.error()), {}, 0);
+      return notify(tl::unexpected(head.error()), {}, 0);
     }
-    if (connection->head().status != 101) return report_refusal(connection, tell);
+    if (connection->head().status != 101) return report_refusal(connection, notify);
     // No frame can be left in the HTTP read buffer, because the server sends nothing after the
     // response head until it has received a frame.
     connection->socket()->expires_never();
-    tell(make_frame_stream(connection->socket()), {}, 0);
+    notify(make_frame_stream(connection->socket()), {}, 0);
   };
   const auto connected = [=](const Result<void>& ready) {
-    if (!*wanted) return connection->socket()->cut();
+    if (!*wanted) return connection->socket()->abort();
     if (!ready) return answered(ready);
     const HttpHeaders upgrade{{"Connection", "Upgrade"}, {"Upgrade", "meseta"}};
     connection->ask(host_header(address), {.method = "GET", .path = path, .headers = upgrade},
@@ -216,7 +216,7 @@ std::function<void()> dial(Reactor& reactor, const std::string& address, const C
   }
   return [wanted, socket = connection->socket()] {
     *wanted = false;
-    socket->cut();
+    socket->abort();
   };
 }
 

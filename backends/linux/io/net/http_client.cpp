@@ -18,7 +18,7 @@ namespace {
 constexpr const char* kConnectionLost = "the connection was lost before the end of the answer";
 
 constexpr std::size_t kRedirectionsMax = 5;
-constexpr std::chrono::seconds kSilenceBeforeDoubt(2);
+constexpr std::chrono::seconds kSilenceBeforeCheck(2);
 
 // Records sends one request and receives its response. It runs its own event loop.
 class Records final : public RecordStream {
@@ -29,9 +29,9 @@ class Records final : public RecordStream {
         is_replaced_(std::move(is_replaced)) {}
 
   void set_timeout(Duration timeout) override { timeout_ = timeout; }
-  void allow_bytes(std::size_t most) { bytes_max_ = most; }
+  void set_bytes_max(std::size_t most) { bytes_max_ = most; }
   void interrupt() override {
-    boost::asio::post(io_, [this] { connection_->socket()->cut(); });
+    boost::asio::post(io_, [this] { connection_->socket()->abort(); });
   }
   [[nodiscard]] const std::string& address() const override { return address_; }
 
@@ -63,12 +63,12 @@ class Records final : public RecordStream {
 
   // Reads the rest of a finite response and returns the body. Stops early on an error, or when the
   // body reaches `bytes_max_`.
-  std::string rest() {
+  std::string read_rest() {
     while (connection_->body().size() < bytes_max_ && read_some()) continue;
     return std::move(connection_->body());
   }
-  ErrorOr<void> pass_on(const HttpClient::TakePart& take) {
-    while (!whole()) {
+  ErrorOr<void> stream_body(const HttpClient::TakePart& take) {
+    while (!is_complete()) {
       if (const auto read = read_some(); !read) {
         return refuse_as(ErrorKind::Interrupted,
                          address_ + ": " + kConnectionLost + ": " + read.error().message);
@@ -78,8 +78,8 @@ class Records final : public RecordStream {
     }
     return {};
   }
-  void read_body() { head_.body = rest(); }
-  [[nodiscard]] bool whole() const override { return connection_->whole(); }
+  void read_body() { head_.body = read_rest(); }
+  [[nodiscard]] bool is_complete() const override { return connection_->is_complete(); }
 
  private:
   using Done = ClientConnection::Done;
@@ -101,7 +101,7 @@ class Records final : public RecordStream {
     // Setting TCP_NODELAY fails on a Unix domain socket, which does not need it.
     boost::system::error_code ignored;
     connection_->socket()->native().set_option(boost::asio::ip::tcp::no_delay(true), ignored);
-    connection_->socket()->probe_peer();
+    connection_->socket()->enable_keepalive();
     connection_->read_head([this](const Result<void>& head) { answered_ = head; });
     io_.restart();
     for (bool more = true; more && !answered_;) {
@@ -116,7 +116,7 @@ class Records final : public RecordStream {
   }
 
   Result<void> read_some() {
-    if (whole()) return refuse("the stream has ended");
+    if (is_complete()) return refuse("the stream has ended");
     const std::size_t more = connection_->body().size() + 1;
     return wait_for([&](const Done& done) { connection_->read_body(more, done); });
   }
@@ -134,7 +134,7 @@ class Records final : public RecordStream {
     while (watched && !result && io_.run_one_until(deadline) > 0) continue;
     if (watched && !result) io_.poll();
     if (watched && !result) watched = refuse("timed out");
-    if (!watched) connection_->socket()->cut();
+    if (!watched) connection_->socket()->abort();
     while (!result) io_.run_one();
     return watched ? *result : watched;
   }
@@ -144,7 +144,7 @@ class Records final : public RecordStream {
   Result<void> watch(const std::optional<Result<void>>& result,
                      Socket::Clock::time_point deadline) {
     while (is_replaced_ && !result) {
-      const auto doubt = std::min(deadline, Socket::Clock::now() + kSilenceBeforeDoubt);
+      const auto doubt = std::min(deadline, Socket::Clock::now() + kSilenceBeforeCheck);
       if (io_.run_one_until(doubt) > 0) continue;
       if (doubt == deadline) break;
       if (!is_replaced_(address_)) continue;
@@ -169,9 +169,9 @@ class Records final : public RecordStream {
 };
 
 // Sends `request` to `address`, follows redirects, and returns the response of the last server.
-ErrorOr<std::unique_ptr<Records>> follow(std::string address, HttpRequest request,
-                                         const Caller& caller, Duration timeout,
-                                         const HttpClient::IsReplaced& is_replaced) {
+ErrorOr<std::unique_ptr<Records>> ask_with_redirects(std::string address, HttpRequest request,
+                                                     const Caller& caller, Duration timeout,
+                                                     const HttpClient::IsReplaced& is_replaced) {
   for (std::size_t redirects = 0; redirects <= kRedirectionsMax; ++redirects) {
     auto answer = std::make_unique<Records>(caller, timeout, is_replaced);
     if (auto asked = answer->ask(address, request); !asked) {
@@ -195,13 +195,13 @@ ErrorOr<std::unique_ptr<Records>> follow(std::string address, HttpRequest reques
 }
 
 // Tries `addresses` in order, and returns the response of the first server that can be reached.
-ErrorOr<std::unique_ptr<Records>> ask_one(const std::vector<std::string>& addresses,
-                                          const HttpRequest& request, const Caller& caller,
-                                          Duration timeout,
-                                          const HttpClient::IsReplaced& is_replaced) {
+ErrorOr<std::unique_ptr<Records>> ask_first_reachable(const std::vector<std::string>& addresses,
+                                                      const HttpRequest& request,
+                                                      const Caller& caller, Duration timeout,
+                                                      const HttpClient::IsReplaced& is_replaced) {
   std::string errors;
   for (const std::string& address : addresses) {
-    auto answer = follow(address, request, caller, timeout, is_replaced);
+    auto answer = ask_with_redirects(address, request, caller, timeout, is_replaced);
     if (answer || addresses.size() == 1) return answer;
     errors += (errors.empty() ? "" : "; ") + answer.error().message;
   }
@@ -210,7 +210,8 @@ ErrorOr<std::unique_ptr<Records>> ask_one(const std::vector<std::string>& addres
 
 }  // namespace
 
-Result<HttpClient> HttpClient::of(const std::string& addresses, Caller caller, Timeouts timeouts) {
+Result<HttpClient> HttpClient::create(const std::string& addresses, Caller caller,
+                                      Timeouts timeouts) {
   auto parsed = parse_addresses(addresses);
   TRY(parsed);
   HttpClient client;
@@ -221,12 +222,13 @@ Result<HttpClient> HttpClient::of(const std::string& addresses, Caller caller, T
 }
 
 ErrorOr<HttpResponse> HttpClient::ask(const HttpRequest& request) const {
-  const auto answer = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
+  const auto answer =
+      ask_first_reachable(addresses_, request, caller_, timeouts_.answer, is_replaced_);
   TRY(answer);
   HttpResponse response = (*answer)->head();
-  (*answer)->allow_bytes(bytes_max_);
-  response.body = (*answer)->rest();
-  if ((*answer)->whole()) return response;
+  (*answer)->set_bytes_max(bytes_max_);
+  response.body = (*answer)->read_rest();
+  if ((*answer)->is_complete()) return response;
   if (response.body.size() < bytes_max_)
     return refuse_as(ErrorKind::Interrupted, addresses_.front() + ": " + kConnectionLost);
   return refuse_as(ErrorKind::TooLarge, addresses_.front() +
@@ -240,17 +242,18 @@ Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPa
     return refuse(addresses_.front() + ": " + asked.error().message);
   }
   HttpResponse response = answer.head();
-  response.body = answer.rest();
+  response.body = answer.read_rest();
   return response;
 }
 
 ErrorOr<HttpResponse> HttpClient::download(const HttpRequest& request, const TakePart& take) const {
-  const auto asked = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
+  const auto asked =
+      ask_first_reachable(addresses_, request, caller_, timeouts_.answer, is_replaced_);
   TRY(asked);
   Records& answer = **asked;
   answer.set_timeout(timeouts_.record);
   if (answer.head().status == 200) {
-    TRY(answer.pass_on(take));
+    TRY(answer.stream_body(take));
   } else {
     answer.read_body();
   }
@@ -258,15 +261,15 @@ ErrorOr<HttpResponse> HttpClient::download(const HttpRequest& request, const Tak
 }
 
 ErrorOr<std::unique_ptr<RecordStream>> HttpClient::open(const HttpRequest& request) const {
-  auto records = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
+  auto records = ask_first_reachable(addresses_, request, caller_, timeouts_.answer, is_replaced_);
   TRY(records);
   if ((*records)->head().status != 200) (*records)->read_body();
   (*records)->set_timeout(timeouts_.record);
-  (*records)->allow_bytes(bytes_max_);
+  (*records)->set_bytes_max(bytes_max_);
   return *std::move(records);
 }
 
-Result<std::unique_ptr<RecordStream>> HttpClient::listen(const HttpRequest& request) const {
+Result<std::unique_ptr<RecordStream>> HttpClient::subscribe(const HttpRequest& request) const {
   auto stream = open(request);
   if (stream && (*stream)->head().status != 200) return refuse((*stream)->head().body);
   return stream;

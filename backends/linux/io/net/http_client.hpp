@@ -32,7 +32,7 @@ class RecordStream {
   // Waits for the next record and returns it. Returns an error if the stream has ended.
   [[nodiscard]] virtual Result<std::string> next() = 0;
   // Returns true if the server has ended the stream properly, so that no data was lost.
-  [[nodiscard]] virtual bool whole() const = 0;
+  [[nodiscard]] virtual bool is_complete() const = 0;
   // Returns the address of the server that answered, after all redirects.
   [[nodiscard]] virtual const std::string& address() const = 0;
   // Sets how long the server may stay silent from now on.
@@ -44,7 +44,7 @@ class RecordStream {
 
 class HttpClient {
  public:
-  // The default maximum size of a response or a record. allow_bytes() changes it.
+  // The default maximum size of a response or a record. set_bytes_max() changes it.
   static constexpr std::size_t kBytesMax = 64U << 20U;
 
   // The limits on how long a server may stay silent. If a server does not start to respond in time,
@@ -58,23 +58,23 @@ class HttpClient {
   // Creates a client. `addresses` is a comma-separated list of HOST:PORT and unix://PATH entries,
   // which are tried in order until one answers. So use several addresses only for requests that are
   // safe to repeat.
-  [[nodiscard]] static Result<HttpClient> of(const std::string& addresses, Caller caller = {}) {
-    return of(addresses, std::move(caller), Timeouts());
+  [[nodiscard]] static Result<HttpClient> create(const std::string& addresses, Caller caller = {}) {
+    return create(addresses, std::move(caller), Timeouts());
   }
-  [[nodiscard]] static Result<HttpClient> of(const std::string& addresses, Caller caller,
-                                             Timeouts timeouts);
+  [[nodiscard]] static Result<HttpClient> create(const std::string& addresses, Caller caller,
+                                                 Timeouts timeouts);
 
   [[nodiscard]] const Caller& caller() const { return caller_; }
-  void call_as(Caller caller) { caller_ = std::move(caller); }
+  void set_caller(Caller caller) { caller_ = std::move(caller); }
   [[nodiscard]] const Timeouts& timeouts() const { return timeouts_; }
 
   // Sets the maximum size in bytes of a response to ask(), and of each record of a stream.
-  void allow_bytes(std::size_t most) { bytes_max_ = most; }
+  void set_bytes_max(std::size_t most) { bytes_max_ = most; }
 
   // A function that is called repeatedly while the master at `address` is silent. It returns true
   // if another master has taken over, which ends the request or the stream with an error.
   using IsReplaced = std::function<bool(const std::string& address)>;
-  void give_up_if(IsReplaced is_replaced) { is_replaced_ = std::move(is_replaced); }
+  void abandon_if(IsReplaced is_replaced) { is_replaced_ = std::move(is_replaced); }
 
   // Sends `request` and returns the response, whatever its status. Only a failure to get the whole
   // response is an error. As for open() and download(), the error's kind is Misdirected,
@@ -85,7 +85,7 @@ class HttpClient {
   [[nodiscard]] ErrorOr<std::unique_ptr<RecordStream>> open(const HttpRequest& request) const;
   // Works like open(), but turns any status other than 200 into an error whose message is the
   // response body.
-  [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request) const;
+  [[nodiscard]] Result<std::unique_ptr<RecordStream>> subscribe(const HttpRequest& request) const;
   // upload() sends the request body in parts, calling `next` until it returns an empty part. There
   // is no timeout for the server to read the parts. Only the first address is tried, and redirects
   // are not followed. If the server responds before the end of the body, sending stops and that

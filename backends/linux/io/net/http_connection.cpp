@@ -27,7 +27,7 @@ using boost::system::error_code;
 namespace {
 
 // A response body of up to this many bytes is not compressed.
-constexpr std::size_t kPlainMax = 1'024;
+constexpr std::size_t kUncompressedMax = 1'024;
 // The maximum number of bytes that are passed to the kernel in one write.
 constexpr std::size_t kWriteMax = 128U << 10U;
 
@@ -36,7 +36,7 @@ struct Answer {
   http::response<http::buffer_body> message;
   http::response_serializer<http::buffer_body> serializer{message};
   std::string part;  // The part of the body that is currently being produced or sent.
-  std::function<HttpPart(std::string&)> rest;
+  std::function<HttpPart(std::string&)> next_part;
   std::function<std::shared_ptr<GzipPart>()> shared_part;
   std::shared_ptr<Gzip> gzip;  // The compressor. Null if the body is not compressed.
   bool begun = false;
@@ -45,7 +45,7 @@ struct Answer {
 
 bool is_plain_acceptance(const HttpResponse& response) {
   return response.status == 202 && response.headers.empty() && response.body.empty() &&
-         !response.rest;
+         !response.next_part;
 }
 
 class Connection final : public HttpExchange, public std::enable_shared_from_this<Connection> {
@@ -57,18 +57,18 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
         limits_(service.limits),
         shared_(service.shared),
         reader_(socket_, *shared_, limits_),
-        place_(shared_->connections, [this] { socket_->cut(); }),
-        held_(*socket_, limits_.whole) {}
+        idle_entry_(shared_->connections, [this] { socket_->abort(); }),
+        held_(*socket_, limits_.response_timeout) {}
 
   void handshake() {
-    place_.wait();
+    idle_entry_.set_idle();
     // An error can be ignored here. If the client has already disconnected, read() notices it.
     error_code ignored;
     socket_->native().set_option(asio::ip::tcp::no_delay(true), ignored);
     ends_ = socket_->ends();
     socket_->accept([self = shared_from_this()](const Result<void>& ready) {
       if (ready) return self->read();
-      if (!self->socket_->peer_speaks_http()) return self->shut();
+      if (!self->socket_->peer_speaks_http()) return self->close_socket();
       self->refuse_rest(
           refused(400, std::string(api::kUsesTlsText) + ": connect with https, or --ssl-enabled"));
     });
@@ -79,8 +79,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     received_ = nullptr;
     drains_ = !reader_.complete();
     const bool keep_alive = !drains_ && reader_.parser().keep_alive();
-    if (from.status < 300 && request.method == "POST" && !one_way_) place_.set_useful();
-    if (from.silent) return keep_alive ? go_on() : after_held([this] { shut(); });
+    if (from.status < 300 && request.method == "POST" && !one_way_) idle_entry_.set_useful();
+    if (from.silent) return keep_alive ? resume() : after_held([this] { close_socket(); });
     if (keep_alive && is_plain_acceptance(from)) return hold_answer();
     if (held_.size() > 0) return after_held([this, from] { answer(from); });
     auto answer = std::make_shared<Answer>();
@@ -89,16 +89,16 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     set(from.headers, answer->message);
     answer->serializer.limit(kWriteMax);
     answer->part = std::move(from.body);
-    answer->rest = std::move(from.rest);
+    answer->next_part = std::move(from.next_part);
     answer->shared_part = std::move(from.shared_part);
     if (request.method == "HEAD") return send_head(answer);
-    if ((answer->rest || answer->part.size() > kPlainMax) &&
+    if ((answer->next_part || answer->part.size() > kUncompressedMax) &&
         answer->message.count(http::field::content_encoding) == 0 &&
         accepts_gzip(request.header_list("Accept-Encoding"))) {
       answer->gzip = std::make_shared<Gzip>();
       answer->message.set(http::field::content_encoding, "gzip");
     }
-    if (answer->rest) return make_part(answer);
+    if (answer->next_part) return make_part(answer);
     compress(answer);
   }
 
@@ -109,7 +109,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     std::ostringstream text;
     text << response.base();
     auto stream = std::make_shared<ChunkedStream>(
-        lasting_socket(), text.str(), limits_.unsent,
+        long_lived_socket(), text.str(), limits_.unsent_bytes_max,
         [shared = shared_] { shared->reached(ServerLimit::Unsent); });
     after_held([stream] { stream->start(); });
     return stream;
@@ -140,18 +140,18 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     response->set(http::field::upgrade, "meseta");
     http::async_write(*socket_, *response,
                       [self = shared_from_this(), response, upgraded = std::move(upgraded),
-                       socket = lasting_socket()](error_code error, std::size_t) {
-                        if (error) return self->shut();
+                       socket = long_lived_socket()](error_code error, std::size_t) {
+                        if (error) return self->close_socket();
                         upgraded(make_frame_stream(socket));
                       });
   }
 
-  void set_useful() override { place_.set_useful(); }
+  void set_useful() override { idle_entry_.set_useful(); }
 
   std::shared_ptr<void> keep_open() override {
-    place_.keep();
+    idle_entry_.pin();
     return {this, [weak = weak_from_this()](void*) {
-              if (const auto self = weak.lock()) self->place_.release();
+              if (const auto self = weak.lock()) self->idle_entry_.unpin();
             }};
   }
 
@@ -165,20 +165,20 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
 
   // Returns a pointer to the socket. The pool counts the connection as long-lived (a stream or an
   // upgrade) as long as that pointer exists.
-  std::shared_ptr<Socket> lasting_socket() {
-    const auto counted = ConnectionPool::count_lasting({shared_, &shared_->connections});
+  std::shared_ptr<Socket> long_lived_socket() {
+    const auto counted = ConnectionPool::count_long_lived({shared_, &shared_->connections});
     return {std::make_shared<std::pair<std::shared_ptr<Socket>, std::shared_ptr<void>>>(socket_,
                                                                                         counted),
             socket_.get()};
   }
 
   void read() {
-    place_.wait();
+    idle_entry_.set_idle();
     read_head();
   }
 
   void read_head() {
-    reader_.set_privileged(place_.kept());
+    reader_.set_privileged(idle_entry_.is_pinned());
     reader_.read_head([self = shared_from_this()](const std::optional<HttpResponse>& failure) {
       if (failure) return self->refuse_rest(*failure);
       HttpRequest& request = self->reader_.request();
@@ -197,32 +197,32 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     // its client can be closed by the pool, so it must not have unsent responses.
     if (std::exchange(read_ahead_, false) && (admission.streamed || !reader_.has_body())) {
       return after_held([this, admission] {
-        place_.wait();
+        idle_entry_.set_idle();
         admitted(admission);
       });
     }
     one_way_ = admission.one_way;
-    unread_ = admission.unread;
+    unread_ = admission.on_read_failure;
     if (admission.refusal) return refuse(*admission.refusal);
-    if (reader_.request().principal) place_.leave();
-    const bool fits = reader_.body_length() <= admission.body;
+    if (reader_.request().principal) idle_entry_.set_busy();
+    const bool fits = reader_.body_length() <= admission.body_bytes_max;
     streamed_ = admission.streamed && fits;
-    if (!fits || !reader_.awaits_continue()) return read_body(admission.body);
+    if (!fits || !reader_.awaits_continue()) return read_body(admission.body_bytes_max);
     static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
     asio::async_write(
         *socket_, asio::buffer(kContinue),
-        [self = shared_from_this(), max = admission.body](error_code error, std::size_t) {
-          if (error) return self->shut();
+        [self = shared_from_this(), max = admission.body_bytes_max](error_code error, std::size_t) {
+          if (error) return self->close_socket();
           self->read_body(max);
         });
   }
 
   void handle() {
-    place_.leave();
+    idle_entry_.set_busy();
     // Remove the deadline, because the handler may take any amount of time. Held responses still
     // need their deadline.
     if (held_.size() == 0) socket_->expires_never();
-    if (streamed_) socket_->probe_peer();
+    if (streamed_) socket_->enable_keepalive();
     handling_ = true;
     service_.handler(reader_.request(), shared_from_this());
     handling_ = false;
@@ -232,10 +232,10 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
 
   void hold_answer() {
     held_.add();
-    go_on();
+    resume();
   }
 
-  void go_on() {
+  void resume() {
     if (handling_) {
       accepted_ = true;
     } else {
@@ -262,7 +262,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   void read_after_held() {
     if (held_.size() == 0) return reactor_.post([self = shared_from_this()] { self->read(); });
     held_.send([self = shared_from_this()](bool sent) {
-      sent || self->one_way_ ? self->read() : self->shut();
+      sent || self->one_way_ ? self->read() : self->close_socket();
     });
   }
 
@@ -271,7 +271,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   void after_held(std::function<void()> next) {
     if (held_.size() == 0) return next();
     held_.send([self = shared_from_this(), next = std::move(next)](bool sent) {
-      if (!sent && !self->one_way_) self->socket_->cut();
+      if (!sent && !self->one_way_) self->socket_->abort();
       next();
     });
   }
@@ -290,8 +290,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   // be reused.
   void refuse(const HttpResponse& response) {
     if (reader_.awaits_continue()) return refuse_rest(response);
-    reader_.read_body(limits_.header, [self = shared_from_this(),
-                                       response](const std::optional<HttpResponse>& failure) {
+    reader_.read_body(limits_.header_bytes_max, [self = shared_from_this(), response](
+                                                    const std::optional<HttpResponse>& failure) {
       self->refuse_rest(failure && failure->status == 0 ? *failure : response);
     });
   }
@@ -299,17 +299,17 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   // Answers a request that may not have been read completely, in which case the connection is
   // closed afterwards. A status of 0 means that the client has disconnected.
   void refuse_rest(const HttpResponse& response) {
-    if (response.status == 0) return shut();
+    if (response.status == 0) return close_socket();
     answer(response);
   }
 
   void send_head(const std::shared_ptr<Answer>& answer) {
-    if (answer->rest) {
+    if (answer->next_part) {
       answer->message.chunked(true);
     } else {
       answer->message.content_length(answer->part.size());
     }
-    socket_->expires_after(limits_.whole);
+    socket_->expires_after(limits_.response_timeout);
     http::async_write_header(*socket_, answer->serializer,
                              [self = shared_from_this(), answer](error_code error, std::size_t) {
                                self->answered(*answer, error);
@@ -318,13 +318,13 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
 
   void make_part(const std::shared_ptr<Answer>& answer) {
     reactor_.between_turns([self = shared_from_this(), answer] {
-      const HttpPart made = answer->rest(answer->part);
-      if (made == HttpPart::Broken) {
-        if (answer->begun) return self->shut();
+      const HttpPart part_state = answer->next_part(answer->part);
+      if (part_state == HttpPart::Broken) {
+        if (answer->begun) return self->close_socket();
         return self->answer(refused(
             503, "The leader or its ACLs changed before the answer was written; try again"));
       }
-      answer->last = made == HttpPart::Last;
+      answer->last = part_state == HttpPart::Last;
       self->compress(answer);
     });
   }
@@ -366,7 +366,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     message.body() = {.data = answer->part.empty() ? nullptr : answer->part.data(),
                       .size = answer->part.size(),
                       .more = !answer->last};
-    socket_->expires_after(answer->rest ? limits_.part : limits_.whole);
+    socket_->expires_after(answer->next_part ? limits_.part_timeout : limits_.response_timeout);
     http::async_write(*socket_, answer->serializer,
                       [self = shared_from_this(), answer](error_code error, std::size_t) {
                         self->socket_->expires_never();
@@ -380,12 +380,12 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
 
   void answered(const Answer& answer, error_code error) {
     if (!error && answer.message.keep_alive()) return read();
-    if (error || !drains_) return shut();
+    if (error || !drains_) return close_socket();
     // Keep reading until the client disconnects. If its data arrived at a closed socket, the client
     // could lose the response (RFC 9112, 9.6).
-    place_.wait();
+    idle_entry_.set_idle();
     socket_->end_sending();
-    socket_->expires_after(streamed_ ? limits_.whole : limits_.part);
+    socket_->expires_after(streamed_ ? limits_.response_timeout : limits_.part_timeout);
     if (!receiving_) await_disconnect();
   }
 
@@ -394,12 +394,12 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     receiving_ = true;
     socket_->async_read_some(asio::buffer(ignored_),
                              [self = shared_from_this()](error_code error, std::size_t) {
-                               if (error) return self->shut();
+                               if (error) return self->close_socket();
                                self->await_disconnect();
                              });
   }
 
-  void shut() { socket_->close(); }
+  void close_socket() { socket_->close(); }
 
   Reactor& reactor_;
   std::shared_ptr<Socket> socket_;
@@ -407,11 +407,11 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   const HttpServer::Limits& limits_;
   std::shared_ptr<SharedLimits> shared_;
   RequestReader reader_;
-  ConnectionPool::Place place_;
+  ConnectionPool::IdleEntry idle_entry_;
   HeldAnswers held_;
   std::array<char, 512> ignored_{};
   Received received_;
-  decltype(HttpServer::Admission::unread) unread_;
+  decltype(HttpServer::Admission::on_read_failure) unread_;
   Socket::Ends ends_;
   bool streamed_ = false;  // True if the handler receives the request body in parts.
   // True while a read is in progress for a part of a streamed body, or for data that is discarded.

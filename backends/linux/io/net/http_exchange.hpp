@@ -33,7 +33,7 @@ class HttpStream {
   virtual void on_closed(std::function<void()> closed) = 0;
   // Closes the stream immediately, without sending the remaining texts. It is meant for a client
   // that does not read.
-  virtual void cut() = 0;
+  virtual void abort() = 0;
   // Raises the server's limit on unsent data by `bytes` for this stream, replacing any earlier
   // allowance.
   virtual void allow_unsent(std::size_t /*bytes*/) {}

@@ -12,14 +12,14 @@ char lower(char c) { return 'A' <= c && c <= 'Z' ? static_cast<char>(c - 'A' + '
 
 }  // namespace
 
-bool same_name(std::string_view a, std::string_view b) {
+bool equals_ignoring_case(std::string_view a, std::string_view b) {
   return a == b || std::equal(a.begin(), a.end(), b.begin(), b.end(),
                               [](char left, char right) { return lower(left) == lower(right); });
 }
 
 std::string_view HttpRequest::header(std::string_view name) const {
   for (const auto& [key, value] : headers) {
-    if (same_name(key, name)) return value;
+    if (equals_ignoring_case(key, name)) return value;
   }
   return {};
 }
@@ -27,7 +27,7 @@ std::string_view HttpRequest::header(std::string_view name) const {
 std::string HttpRequest::header_list(std::string_view name) const {
   std::string list;
   for (const auto& [key, value] : headers) {
-    if (same_name(key, name)) list += (list.empty() ? "" : ",") + value;
+    if (equals_ignoring_case(key, name)) list += (list.empty() ? "" : ",") + value;
   }
   return list;
 }
@@ -35,7 +35,8 @@ std::string HttpRequest::header_list(std::string_view name) const {
 std::string_view HttpRequest::credentials(std::string_view scheme) const {
   std::string_view value = header("Authorization");
   const std::size_t end = value.find(' ');
-  if (end == std::string_view::npos || !same_name(value.substr(0, end), scheme)) return {};
+  if (end == std::string_view::npos || !equals_ignoring_case(value.substr(0, end), scheme))
+    return {};
   value.remove_prefix(std::min(value.find_first_not_of(' ', end), value.size()));
   return value;
 }

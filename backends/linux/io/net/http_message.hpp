@@ -61,7 +61,7 @@ enum class HttpPart : std::uint8_t {
 };
 
 // Returns true if the two names are equal when the case of ASCII letters is ignored.
-[[nodiscard]] bool same_name(std::string_view a, std::string_view b);
+[[nodiscard]] bool equals_ignoring_case(std::string_view a, std::string_view b);
 
 struct HttpResponse {
   unsigned status = 200;
@@ -70,7 +70,7 @@ struct HttpResponse {
   // If set, this function appends the next part of a body that is too long to be produced at once.
   // The parts follow `body`. It is called between turns of the reactor, as fast as the client
   // reads, until it returns HttpPart::Last or HttpPart::Broken.
-  std::function<HttpPart(std::string& text)> rest;
+  std::function<HttpPart(std::string& text)> next_part;
   // Set if several clients receive the same parts, so that each part is compressed only once.
   // Returns the shared form of the part that `rest` has just appended.
   std::function<std::shared_ptr<GzipPart>()> shared_part;

@@ -28,7 +28,7 @@ constexpr int kBindPauses = 200;
 
 // Enables TCP keepalive, so that the kernel probes a silent client and closes the connection if the
 // client's machine is gone.
-void probe(int socket) {
+void enable_keepalive(int socket) {
   const auto set = [&](int level, int name, int value) {
     setsockopt(socket, level, name, &value, sizeof value);
   };
@@ -38,7 +38,7 @@ void probe(int socket) {
   set(IPPROTO_TCP, TCP_KEEPCNT, 4);
 }
 
-bool counted_unless(bool has_room, const SharedLimits& shared) {
+bool report_if_full(bool has_room, const SharedLimits& shared) {
   if (!has_room) shared.reached(ServerLimit::Lasting);
   return has_room;
 }
@@ -46,11 +46,11 @@ bool counted_unless(bool has_room, const SharedLimits& shared) {
 }  // namespace
 
 struct HttpServer::Listener {
-  Listener(Reactor& its_reactor, HttpService its_service)
-      : reactor(its_reactor),
-        at_port(its_reactor.io()),
-        at_file(its_reactor.io()),
-        service(std::move(its_service)) {}
+  Listener(Reactor& event_reactor, HttpService http_service)
+      : reactor(event_reactor),
+        at_port(event_reactor.io()),
+        at_file(event_reactor.io()),
+        service(std::move(http_service)) {}
 
   ~Listener() {
     service.shared->reached = [](ServerLimit) {};  // Connections can outlive the server.
@@ -76,7 +76,7 @@ struct HttpServer::Listener {
           error == boost::system::errc::too_many_files_open_in_system)
         service.shared->reached(ServerLimit::Files);
       if (error) return reactor.after(kAcceptPause, go_on);
-      probe(socket.native_handle());
+      enable_keepalive(socket.native_handle());
       serve(std::move(socket), tls);
       go_on();
     });
@@ -167,12 +167,12 @@ void HttpServer::on_limit(std::function<void(ServerLimit)> reached) {
 
 bool HttpServer::admits_session(std::size_t observers, bool replaces) {
   const SharedLimits& shared = *listener_->service.shared;
-  return counted_unless(shared.connections.has_room_for_session(observers, replaces), shared);
+  return report_if_full(shared.connections.has_room_for_session(observers, replaces), shared);
 }
 
 bool HttpServer::admits_observer(std::size_t coming) {
   const SharedLimits& shared = *listener_->service.shared;
-  return counted_unless(shared.connections.has_room_for_observer(coming), shared);
+  return report_if_full(shared.connections.has_room_for_observer(coming), shared);
 }
 
 std::size_t HttpServer::connections() const {

@@ -36,7 +36,7 @@ class HttpServer {
   struct Admission {
     // If set, the request is refused with this response, and the handler is not called.
     std::optional<HttpResponse> refusal;
-    std::size_t body = 64U << 20U;  // The maximum size of the request body in bytes.
+    std::size_t body_bytes_max = 64U << 20U;  // The maximum size of the request body in bytes.
     // If true, the handler is called before the body is read, and receives the body in parts. A
     // body with chunked encoding then has no size limit.
     bool streamed = false;
@@ -45,7 +45,7 @@ class HttpServer {
     // path is, and is handled even if the client has disconnected.
     bool one_way = false;
     // Called in place of the handler if the body cannot be read. May be empty.
-    std::function<void(const HttpRequest&, const HttpResponse& failure)> unread;
+    std::function<void(const HttpRequest&, const HttpResponse& failure)> on_read_failure;
   };
   // Decides on the admission of a request, and calls `decided` exactly once, either immediately or
   // later. `head` is the request without its body. It stays valid until `decided` is called, and
@@ -54,15 +54,15 @@ class HttpServer {
 
   struct Limits {
     // The maximum size of a request's first line and headers, in bytes.
-    std::size_t header = 64U << 10U;
+    std::size_t header_bytes_max = 64U << 10U;
     // The maximum number of bytes of a stream that may wait to be sent. Above it, the client is
     // disconnected.
-    std::size_t unsent = 64U << 20U;
+    std::size_t unsent_bytes_max = 64U << 20U;
     // The time that a client has to send the next bytes of a request that it has begun, or to read
     // the next chunk of a response.
-    Duration part = seconds(30);
+    Duration part_timeout = seconds(30);
     // The time that a client has to read a response that consists of a single part.
-    Duration whole = minutes(5);
+    Duration response_timeout = minutes(5);
     std::size_t connections = 20'000;
     // The limits on the total bytes of all requests that are still being received. A request counts
     // as short until it exceeds 64 KiB, and as long after that.

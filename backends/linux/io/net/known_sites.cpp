@@ -22,7 +22,7 @@ std::string_view origin_in(std::string_view url) {
 // another address.
 bool is_fixed_host(std::string_view host) {
   return host.find_first_not_of("0123456789.") == std::string_view::npos || host.starts_with('[') ||
-         same_name(host, "localhost") || host.ends_with(".localhost");
+         equals_ignoring_case(host, "localhost") || host.ends_with(".localhost");
 }
 
 }  // namespace
@@ -41,7 +41,7 @@ bool KnownSites::knows_page(const HttpRequest& request) const {
   const std::string_view page = origin_in(request.header("Referer"));
   if (!page.empty() && page.ends_with("://" + std::string(request.header("Host")))) return true;
   return std::any_of(origins.begin(), origins.end(), [&](const std::string& origin) {
-    return origin == "*" || same_name(origin_in(origin), page);
+    return origin == "*" || equals_ignoring_case(origin_in(origin), page);
   });
 }
 
@@ -50,7 +50,7 @@ std::optional<HttpResponse> KnownSites::refusal(const HttpRequest& request) cons
   host = host.substr(0, host.find(':'));
   if (host.ends_with('.')) host.remove_suffix(1);
   const auto matches = [&](const std::string& name) {
-    return name == "*" || same_name(name, host);
+    return name == "*" || equals_ignoring_case(name, host);
   };
   if (!request.by_socket_file && !is_fixed_host(host) &&
       std::none_of(hosts.begin(), hosts.end(), matches)) {

@@ -14,12 +14,12 @@ constexpr std::size_t kProbeReasonBytesMax = 1'024;
 
 ProbeAnswer probe_answer_in(ClientConnection& connection) {
   const std::string& body = connection.body();
-  const std::string said = body.substr(0, std::min(body.find('\n'), kProbeReasonBytesMax));
+  const std::string reason = body.substr(0, std::min(body.find('\n'), kProbeReasonBytesMax));
   const std::string target = connection.redirection().value_or("");
   const std::string leader = target.substr(0, target.find('/'));
   return {.status = connection.head().status,
           .redirect = is_address(leader) ? leader : "",
-          .why = said.empty() ? connection.status_line() : said};
+          .why = reason.empty() ? connection.status_line() : reason};
 }
 
 }  // namespace
@@ -34,7 +34,7 @@ void probe_master(boost::asio::io_context& io, const MasterProbe& probe,
       connection->socket()->expires_never();
       answer.connection = connection;
     } else {
-      connection->socket()->cut();
+      connection->socket()->abort();
     }
     done(answer);
   };

@@ -30,7 +30,7 @@ std::string_view take_until(char end, std::string_view& text) {
 bool excludes(std::string_view parameters) {
   while (!parameters.empty()) {
     const std::string_view parameter = take_until(';', parameters);
-    if (parameter.size() < 3 || !same_name(parameter.substr(0, 2), "q=")) continue;
+    if (parameter.size() < 3 || !equals_ignoring_case(parameter.substr(0, 2), "q=")) continue;
     return parameter.find_first_of("123456789") == std::string_view::npos;
   }
   return false;
@@ -44,10 +44,10 @@ bool allows(std::string_view accept, std::string_view type) {
   while (!accept.empty()) {
     std::string_view item = take_until(',', accept);
     const std::string_view range = take_until(';', item);
-    const std::size_t rank = same_name(range, type)              ? 3
-                             : same_name(range, "application/*") ? 2
-                             : range == "*/*" || range == "*"    ? 1
-                                                                 : 0;
+    const std::size_t rank = equals_ignoring_case(range, type)              ? 3
+                             : equals_ignoring_case(range, "application/*") ? 2
+                             : range == "*/*" || range == "*"               ? 1
+                                                                            : 0;
     if (rank <= specific) continue;
     specific = rank;
     allowed = !excludes(item);
@@ -66,8 +66,8 @@ tl::expected<api::Encoding, HttpResponse> encoding_of(const HttpRequest& request
   std::string_view rest = request.header(header);
   // Parameters after the `;` are ignored, because neither supported type has any.
   const std::string_view type = take_until(';', rest);
-  if (same_name(type, kJson)) return api::Encoding::Json;
-  if (same_name(type, kProtobuf)) return api::Encoding::Protobuf;
+  if (equals_ignoring_case(type, kJson)) return api::Encoding::Json;
+  if (equals_ignoring_case(type, kProtobuf)) return api::Encoding::Protobuf;
   if (type.empty())
     return tl::unexpected(refused(
         400, "The " + header + " is missing: expected application/json or application/x-protobuf"));
@@ -75,7 +75,7 @@ tl::expected<api::Encoding, HttpResponse> encoding_of(const HttpRequest& request
                                          "': expected application/json or application/x-protobuf"));
 }
 
-std::optional<api::Encoding> accepted(std::string_view accept) {
+std::optional<api::Encoding> accepted_encoding(std::string_view accept) {
   if (trimmed(accept).empty() || allows(accept, kJson)) return api::Encoding::Json;
   if (allows(accept, kProtobuf)) return api::Encoding::Protobuf;
   return std::nullopt;
@@ -85,7 +85,7 @@ tl::expected<CallEncodings, HttpResponse> call_encodings(const HttpRequest& requ
   if (request.method != "POST") return tl::unexpected(wrong_method(request, "POST"));
   const auto call = encoding_of(request);
   TRY(call);
-  const auto answer = accepted(request.header_list("Accept"));
+  const auto answer = accepted_encoding(request.header_list("Accept"));
   if (answer) return CallEncodings{*call, *answer};
   return tl::unexpected(
       refused(406, "The Accept header allows neither application/json nor application/x-protobuf"));

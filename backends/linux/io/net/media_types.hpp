@@ -20,7 +20,7 @@ namespace meseta {
 
 // Returns the encoding that an Accept header allows: JSON if it allows both encodings, and nothing
 // if it allows neither.
-[[nodiscard]] std::optional<api::Encoding> accepted(std::string_view accept);
+[[nodiscard]] std::optional<api::Encoding> accepted_encoding(std::string_view accept);
 
 struct CallEncodings {
   api::Encoding call;

@@ -30,8 +30,8 @@ void ModuleAuthenticator::identify(const HttpRequest& request,
   const auto found = std::make_shared<Result<std::optional<std::string>>>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::Logins,
-      [its = module_, shown = shown_to_module(request), found] {
-        *found = its->authenticate(shown);
+      [authenticator = module_, shown = shown_to_module(request), found] {
+        *found = authenticator->authenticate(shown);
       },
       [this, found, identified = std::move(identified)] {
         --waiting_;

@@ -20,8 +20,8 @@ class ModuleAuthenticator {
 
   // The authenticator must stay alive as long as the reactor runs. If the module is null, no client
   // is identified.
-  ModuleAuthenticator(Reactor& reactor, std::shared_ptr<const HttpAuthenticator> its)
-      : reactor_(reactor), module_(std::move(its)) {}
+  ModuleAuthenticator(Reactor& reactor, std::shared_ptr<const HttpAuthenticator> authenticator)
+      : reactor_(reactor), module_(std::move(authenticator)) {}
 
   // Authenticates `request`, and calls `identified` exactly once, either immediately or later.
   void identify(const HttpRequest& request, Authenticator::Identified identified);

@@ -33,7 +33,7 @@ void OneWayStream::connected() {
   if (closing_) socket_->expires_after(options_.timeout);
   error_code ignored;
   socket_->native().set_option(asio::ip::tcp::no_delay(true), ignored);
-  socket_->probe_peer();
+  socket_->enable_keepalive();
   // The kernel sends no keepalive probes while it has data for the peer, so unacknowledged data
   // needs its own timeout.
   const int unacknowledged_ms_max = 120'000;
@@ -56,10 +56,10 @@ void OneWayStream::close() {
   if (!busy_) write_next();
 }
 
-void OneWayStream::cut() {
+void OneWayStream::abort() {
   ended_ = true;
   std::string().swap(unsent_);
-  socket_->cut();
+  socket_->abort();
 }
 
 void OneWayStream::write_next() {
@@ -92,7 +92,7 @@ void OneWayStream::discard_input() {
 
 void OneWayStream::end(const std::string& why) {
   if (ended_) return;
-  cut();
+  abort();
   options_.ended(why);
 }
 

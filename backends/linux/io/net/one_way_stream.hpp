@@ -30,7 +30,7 @@ class OneWayStream : public std::enable_shared_from_this<OneWayStream> {
     std::shared_ptr<const Tls> tls;  // The TLS settings. Null for a plain connection.
     Duration timeout;                // The time limit for connecting, and also for closing.
     // Called after each write with the number of bytes sent. Neither `sent` nor `ended` is called
-    // from within a member function of the stream, or after cut().
+    // from within a member function of the stream, or after abort().
     std::function<void(std::size_t bytes)> sent;
     // Called when the connection has ended. No callback follows it.
     std::function<void(const std::string& why)> ended;
@@ -41,7 +41,7 @@ class OneWayStream : public std::enable_shared_from_this<OneWayStream> {
   void connect();
   void write(std::initializer_list<std::string_view> texts);
   void close();  // Closes the connection after all written texts have been sent.
-  void cut();    // Closes the connection immediately, and discards unsent texts.
+  void abort();  // Closes the connection immediately, and discards unsent texts.
 
  private:
   void connected();

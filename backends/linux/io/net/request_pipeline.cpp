@@ -12,9 +12,9 @@
 
 namespace meseta {
 
-class RequestPipeline::Line {
+class RequestPipeline::Connection {
  public:
-  explicit Line(Options options) : options_(std::move(options)) {}
+  explicit Connection(Options options) : options_(std::move(options)) {}
 
   Outcome ask(std::span<const std::string> bodies) {
     Outcome outcome;
@@ -22,7 +22,7 @@ class RequestPipeline::Line {
     Result<void> done = connect();
     if (done) {
       done = exchange(bodies, outcome.answers);
-      outcome.others_sent = !done;
+      outcome.may_be_handled = !done;
     }
     if (!done) outcome.error = options_.address + ": " + done.error().message;
     return outcome;
@@ -31,7 +31,7 @@ class RequestPipeline::Line {
   void interrupt() {
     interrupted_ = true;
     boost::asio::post(io_, [this] {
-      if (connection_) connection_->socket()->cut();
+      if (connection_) connection_->socket()->abort();
     });
   }
 
@@ -47,13 +47,13 @@ class RequestPipeline::Line {
     socket.connect(options_.address, [&](const Result<void>& result) { ready = result; });
     while (!ready) io_.run_one();
     if (interrupted_) ready = refuse("closed");
-    if (!*ready) socket.cut();
+    if (!*ready) socket.abort();
     TRY(*ready);
     // Setting TCP_NODELAY fails on a Unix domain socket, which does not need it.
     boost::system::error_code ignored;
     socket.native().set_option(boost::asio::ip::tcp::no_delay(true), ignored);
     // Keepalive probes keep a firewall from dropping the connection while it is idle.
-    socket.probe_peer();
+    socket.enable_keepalive();
     return {};
   }
 
@@ -79,7 +79,7 @@ class RequestPipeline::Line {
     }
     connection_->socket()->expires_after(options_.timeout);
     connection_->read_head([this](const Result<void>& head) {
-      if (!head) return cut(head);
+      if (!head) return abort(head);
       connection_->read_body(kAnswerBytesMax, [this](const Result<void>& body) {
         if (take(body)) read_answer();
       });
@@ -89,25 +89,25 @@ class RequestPipeline::Line {
   // Records the response that has just been read, or its error. Returns true if another response
   // should be read.
   bool take(const Result<void>& body) {
-    if (!body || !connection_->whole()) {
-      cut(body ? refuse("an answer is too long") : body);
+    if (!body || !connection_->is_complete()) {
+      abort(body ? refuse("an answer is too long") : body);
       return false;
     }
     answers_->push_back(
         {.status = connection_->status(), .body = std::exchange(connection_->body(), {})});
     if (--missing_ == 0) read_.emplace();
-    if (!connection_->next_answer()) cut({});
+    if (!connection_->next_answer()) abort({});
     return !read_;
   }
 
-  void cut(const Result<void>& result) {
-    connection_->socket()->cut();
+  void abort(const Result<void>& result) {
+    connection_->socket()->abort();
     read_ = result;
   }
 
   const Options options_;
   boost::asio::io_context io_;
-  boost::asio::executor_work_guard<Socket::executor_type> never_stops_{io_.get_executor()};
+  boost::asio::executor_work_guard<Socket::executor_type> work_guard_{io_.get_executor()};
   std::shared_ptr<ClientConnection> connection_;
   std::atomic<bool> interrupted_ = false;
   // `answers_`, `missing_` and `read_` hold the state of the current exchange().
@@ -117,14 +117,14 @@ class RequestPipeline::Line {
 };
 
 RequestPipeline::RequestPipeline(Options options)
-    : line_(std::make_unique<Line>(std::move(options))) {}
+    : impl_(std::make_unique<Connection>(std::move(options))) {}
 
 RequestPipeline::~RequestPipeline() = default;
 
 RequestPipeline::Outcome RequestPipeline::ask(std::span<const std::string> bodies) {
-  return line_->ask(bodies);
+  return impl_->ask(bodies);
 }
 
-void RequestPipeline::interrupt() { line_->interrupt(); }
+void RequestPipeline::interrupt() { impl_->interrupt(); }
 
 }  // namespace meseta

@@ -32,7 +32,7 @@ class RequestPipeline {
     // connection with its last response.
     std::string error;
     // True if the server may have handled the requests that got no response.
-    bool others_sent = false;
+    bool may_be_handled = false;
   };
 
   explicit RequestPipeline(Options options);
@@ -47,8 +47,8 @@ class RequestPipeline {
   void interrupt();
 
  private:
-  class Line;
-  std::unique_ptr<Line> line_;
+  class Connection;
+  std::unique_ptr<Connection> impl_;
 };
 
 }  // namespace meseta

@@ -18,10 +18,10 @@ using boost::system::error_code;
 namespace {
 
 // The smallest read size, which is also the buffer size of each idle connection.
-constexpr std::size_t kHeadPart = 1U << 10U;
-constexpr std::size_t kLongPart = 64U << 10U;  // The largest read size.
+constexpr std::size_t kReadBytesMin = 1U << 10U;
+constexpr std::size_t kReadBytesMax = 64U << 10U;  // The largest read size.
 // A request of up to this many bytes counts as short.
-constexpr std::size_t kShortMax = 64U << 10U;
+constexpr std::size_t kShortRequestMax = 64U << 10U;
 
 HttpResponse too_long(std::size_t bytes_max) {
   return refused(413, "The request is too large: expected a body of at most " +
@@ -37,12 +37,12 @@ HttpResponse too_long_head(std::size_t bytes_max) {
 
 void RequestReader::read_head(Done done) {
   parser_.emplace();
-  parser_->header_limit(static_cast<std::uint32_t>(limits_.header));
+  parser_->header_limit(static_cast<std::uint32_t>(limits_.header_bytes_max));
   parser_->body_limit(boost::none);  // read_body() sets the body limit later.
   body_max_.reset();
   in_parts_ = false;
   share_.drop();
-  if (buffer_.size() == 0 && buffer_.capacity() > kHeadPart) buffer_ = {};
+  if (buffer_.size() == 0 && buffer_.capacity() > kReadBytesMin) buffer_ = {};
   socket_->expires_never();
   parse(std::move(done));
 }
@@ -62,7 +62,7 @@ void RequestReader::read_part(Done done) {
 
 bool RequestReader::awaits_continue() {
   return !complete() && parser_->speaks_http_1_1() && buffer_.size() == 0 &&
-         same_name(request().header("Expect"), "100-continue");
+         equals_ignoring_case(request().header("Expect"), "100-continue");
 }
 
 bool RequestReader::has_body() const {
@@ -101,8 +101,8 @@ void RequestReader::parse(Done done) {
   // Release the counted bytes, because a complete request is handled immediately.
   if (parser_->is_done()) share_.drop();
   if (is_read()) return done({});
-  if (error == http::error::header_limit || buffer_.size() > limits_.header) {
-    return done(too_long_head(limits_.header));
+  if (error == http::error::header_limit || buffer_.size() > limits_.header_bytes_max) {
+    return done(too_long_head(limits_.header_bytes_max));
   }
   if (error == http::error::body_limit) return done(too_long(*body_max_));
   if (error == http::error::bad_version) {
@@ -122,16 +122,18 @@ void RequestReader::parse(Done done) {
 
 bool RequestReader::count_bytes() {
   const std::size_t bytes = request().body.size() + buffer_.size();
-  if (privileged_ && bytes <= kShortMax) return true;
-  return share_.set(bytes > kShortMax ? shared_.long_requests : shared_.short_requests, bytes);
+  if (privileged_ && bytes <= kShortRequestMax) return true;
+  return share_.set(bytes > kShortRequestMax ? shared_.long_requests : shared_.short_requests,
+                    bytes);
 }
 
 void RequestReader::read(Done done) {
   // The deadline applies only once a request has begun. Between requests, the client may stay idle.
   const bool begun = parser_->got_some() || buffer_.size() > 0;
-  if (!in_parts_ && begun) socket_->expires_after(limits_.part);
+  if (!in_parts_ && begun) socket_->expires_after(limits_.part_timeout);
   const std::size_t free = buffer_.capacity() - buffer_.size();
-  const std::size_t part = begun ? std::clamp(4 * last_read_, kHeadPart, kLongPart) : kHeadPart;
+  const std::size_t part =
+      begun ? std::clamp(4 * last_read_, kReadBytesMin, kReadBytesMax) : kReadBytesMin;
   socket_->async_read_some(
       buffer_.prepare(std::max(free, part)),
       [this, done = std::move(done)](error_code error, std::size_t size) mutable {

@@ -56,10 +56,11 @@ bool same_secret(std::string_view a, std::string_view b) {
 
 bool matches_hash(const std::string& given, const std::string& hash) {
   const auto work = std::make_unique<crypt_data>();
-  const char* const made = crypt_r(given.c_str(), hash.c_str(), work.get());
+  const char* const computed = crypt_r(given.c_str(), hash.c_str(), work.get());
   // crypt(3) reads a password only up to the first zero byte, so a password that contains such a
   // byte is rejected.
-  return made != nullptr && same_secret(made, hash) && given.find('\0') == std::string::npos;
+  return computed != nullptr && same_secret(computed, hash) &&
+         given.find('\0') == std::string::npos;
 }
 
 }  // namespace meseta

@@ -58,20 +58,20 @@ Socket::~Socket() = default;
 
 void Socket::expires_after(Duration span) {
   deadline_ = Clock::now() + span_of(span);
-  if (!watched_ || deadline_ < deadline_timer_.expiry()) watch();
+  if (!deadline_armed_ || deadline_ < deadline_timer_.expiry()) arm_deadline();
 }
 
-void Socket::watch() {
-  watched_ = true;
+void Socket::arm_deadline() {
+  deadline_armed_ = true;
   deadline_timer_.expires_at(deadline_);
   deadline_timer_.async_wait([weak = weak_from_this()](error_code error) {
     const auto self = weak.lock();
     if (error || !self) return;
-    self->watched_ = false;
+    self->deadline_armed_ = false;
     if (self->deadline_ == Clock::time_point::max()) return;
-    if (Clock::now() < self->deadline_) return self->watch();
+    if (Clock::now() < self->deadline_) return self->arm_deadline();
     self->expired_ = true;
-    self->cut();
+    self->abort();
   });
 }
 
@@ -215,15 +215,15 @@ Socket::Ends Socket::ends() {
 
 void Socket::close() {
   if (std::exchange(closing_, true)) return;
-  if (!secure() || SSL_is_init_finished(tls_stream_->native_handle()) == 0) return cut();
+  if (!secure() || SSL_is_init_finished(tls_stream_->native_handle()) == 0) return abort();
   // Send the TLS shutdown message, because without it the peer would assume that data was lost.
   shutdown_timer_.expires_after(span_of(kShutdownMax));
-  shutdown_timer_.async_wait([self = shared_from_this()](error_code) { self->cut(); });
+  shutdown_timer_.async_wait([self = shared_from_this()](error_code) { self->abort(); });
   tls_stream_->shut_down(
       [self = shared_from_this()](error_code, std::size_t) { self->shutdown_timer_.cancel(); });
 }
 
-void Socket::probe_peer() {
+void Socket::enable_keepalive() {
   const auto set = [this](int level, int name, int value) {
     setsockopt(socket_.native_handle(), level, name, &value, sizeof value);
   };
@@ -244,7 +244,7 @@ bool Socket::disconnected() {
   return ::poll(&state, 1, 0) != 0;
 }
 
-void Socket::cut() {
+void Socket::abort() {
   deadline_timer_.cancel();
   error_code ignored;
   socket_.shutdown(asio::socket_base::shutdown_both, ignored);

@@ -63,7 +63,7 @@ class Socket : public std::enable_shared_from_this<Socket> {
   void expires_never() { deadline_ = Clock::time_point::max(); }
   // Enables TCP keepalive, so that operations fail once the peer's machine has not answered for two
   // minutes.
-  void probe_peer();
+  void enable_keepalive();
   // Returns the message for the `error` of an operation. It is "timed out" if the deadline has
   // closed the socket.
   [[nodiscard]] std::string reason_of(boost::system::error_code error) const;
@@ -73,7 +73,7 @@ class Socket : public std::enable_shared_from_this<Socket> {
   // Closes the connection gracefully. Data that was already written is still sent, but pending
   // operations fail.
   void close();
-  void cut();  // Closes the connection immediately, without a TLS shutdown.
+  void abort();  // Closes the connection immediately, without a TLS shutdown.
   // Shuts down the sending direction, so that the peer sees the end of the data but can still send.
   // With TLS, this does nothing.
   void end_sending();
@@ -142,7 +142,7 @@ class Socket : public std::enable_shared_from_this<Socket> {
   void handshake(bool client, Ready ready);
   void read_some(const Parts<boost::asio::mutable_buffer>& parts, Done done);
   void write_some(const Parts<boost::asio::const_buffer>& parts, Done done);
-  void watch();
+  void arm_deadline();
   [[nodiscard]] bool secure() const { return tls_stream_ && !peer_speaks_http_; }
 
   using Timer =
@@ -155,7 +155,7 @@ class Socket : public std::enable_shared_from_this<Socket> {
   Timer shutdown_timer_;
   Timer deadline_timer_;
   Clock::time_point deadline_ = Clock::time_point::max();
-  bool watched_ = false;
+  bool deadline_armed_ = false;
   bool expired_ = false;
   bool peer_speaks_http_ = false;
   std::string host_;

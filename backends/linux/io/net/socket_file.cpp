@@ -16,8 +16,8 @@ namespace {
 
 static_assert(sizeof(sockaddr_un::sun_path) == kSocketPathMax + 1);
 
-constexpr std::chrono::milliseconds kServedPause(10);
-constexpr int kServedPauses = 200;
+constexpr std::chrono::milliseconds kBindRetryPause(10);
+constexpr int kBindRetries = 200;
 
 bool is_socket(const std::string& path) {
   struct stat status {};
@@ -34,14 +34,14 @@ int with_path(int (*call)(int, const sockaddr*, socklen_t), int socket, const st
 
 int new_socket() { return socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0); }
 
-int bind_patiently(int socket, const std::string& path) {
-  for (int pauses = kServedPauses;; --pauses) {
+int bind_with_retries(int socket, const std::string& path) {
+  for (int pauses = kBindRetries;; --pauses) {
     remove_dead_socket(path);
     const int bound = with_path(bind, socket, path);
     // Retry for a while, because a killed process may have left a child that holds the socket until
     // it calls exec.
     if (bound == 0 || errno != EADDRINUSE || !is_socket(path) || pauses == 0) return bound;
-    std::this_thread::sleep_for(kServedPause);
+    std::this_thread::sleep_for(kBindRetryPause);
   }
 }
 
@@ -60,8 +60,8 @@ bool is_socket_path(std::string_view path) {
 Result<int> listen_at(const std::string& path) {
   const int socket = new_socket();
   // Set the mode before bind(), because the new file inherits the mode of the socket.
-  if (socket >= 0 && fchmod(socket, S_IRUSR | S_IWUSR) == 0 && bind_patiently(socket, path) == 0 &&
-      listen(socket, SOMAXCONN) == 0) {
+  if (socket >= 0 && fchmod(socket, S_IRUSR | S_IWUSR) == 0 &&
+      bind_with_retries(socket, path) == 0 && listen(socket, SOMAXCONN) == 0) {
     return socket;
   }
   const std::string why = bind_error(path);

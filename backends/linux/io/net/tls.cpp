@@ -97,7 +97,7 @@ struct Tls::Loaded {
   std::optional<Validity> validity;
 };
 
-std::string Tls::Validity::fault() const {
+std::string Tls::Validity::problem() const {
   const std::int64_t now = std::time(nullptr);
   if (now >= ends_at) return "the certificate expired at " + certificate_time(ends_at);
   return now < begins_at ? "the certificate is not valid before " + certificate_time(begins_at)
@@ -136,8 +136,8 @@ Result<Tls::Loaded> Tls::read(const Options& options, const Loaded* in_force) {
   if (!options.certificate.empty() || !options.key.empty()) {
     TRY(read_certificate(options, *loaded.context));
     loaded.validity = validity_of_chain(native);
-    const std::string fault = loaded.validity->fault();
-    if (!fault.empty() && in_force != nullptr && in_force->validity->fault().empty()) {
+    const std::string fault = loaded.validity->problem();
+    if (!fault.empty() && in_force != nullptr && in_force->validity->problem().empty()) {
       return refuse(options.certificate + ": " + fault);
     }
   }
@@ -172,7 +172,7 @@ std::optional<std::int64_t> Tls::ends_at() const {
   return known ? std::optional(known->ends_at) : std::nullopt;
 }
 
-bool Tls::has_ended() const {
+bool Tls::has_expired() const {
   const auto end = ends_at();
   return end && *end <= std::time(nullptr);
 }

@@ -47,7 +47,7 @@ class Tls {
 
     // Returns the reason why the certificate is not valid at present, or an empty string if it is
     // valid.
-    [[nodiscard]] std::string fault() const;
+    [[nodiscard]] std::string problem() const;
   };
 
   // Loads the files that `options` names. A certificate that has expired or is not yet valid is not
@@ -72,7 +72,7 @@ class Tls {
   // certificate, they return nothing or false.
   [[nodiscard]] std::optional<Validity> validity() const;
   [[nodiscard]] std::optional<std::int64_t> ends_at() const;
-  [[nodiscard]] bool has_ended() const;
+  [[nodiscard]] bool has_expired() const;
 
   [[nodiscard]] const Options& options() const { return options_; }
   // Returns the OpenSSL context for a new stream. The stream may outlive the returned pointer.

@@ -30,13 +30,15 @@ bool socket_is_not_ready() { return errno == EAGAIN || errno == EINTR; }
 // raises SIGPIPE and keeps using a descriptor number after the descriptor was closed.
 const BIO_METHOD* TlsStream::socket_method() {
   static const BIO_METHOD* const kMethod = [] {
-    BIO_METHOD* const made = BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "meseta");
-    CHECK(made != nullptr);
-    BIO_meth_set_read(made, receive_bytes);
-    BIO_meth_set_write(made, send_bytes);
-    BIO_meth_set_ctrl(
-        made, [](BIO*, int order, long, void*) -> long { return order == BIO_CTRL_FLUSH ? 1 : 0; });
-    return made;
+    BIO_METHOD* const new_method =
+        BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "meseta");
+    CHECK(new_method != nullptr);
+    BIO_meth_set_read(new_method, receive_bytes);
+    BIO_meth_set_write(new_method, send_bytes);
+    BIO_meth_set_ctrl(new_method, [](BIO*, int order, long, void*) -> long {
+      return order == BIO_CTRL_FLUSH ? 1 : 0;
+    });
+    return new_method;
   }();
   return kMethod;
 }
@@ -115,10 +117,11 @@ void TlsStream::handshake(bool client, Socket::Done done) {
   run([this](std::size_t&) { return SSL_do_handshake(ssl_.get()); }, std::move(done));
 }
 
-void TlsStream::read_some(asio::mutable_buffer room, Socket::Done done) {
+void TlsStream::read_some(asio::mutable_buffer buffer, Socket::Done done) {
   run(
-      [this, room](std::size_t& size) {
-        return room.size() == 0 ? 1 : SSL_read_ex(ssl_.get(), room.data(), room.size(), &size);
+      [this, buffer](std::size_t& size) {
+        return buffer.size() == 0 ? 1
+                                  : SSL_read_ex(ssl_.get(), buffer.data(), buffer.size(), &size);
       },
       std::move(done));
 }

@@ -32,7 +32,7 @@ class TlsStream {
   void handshake(bool client, Socket::Done done);
   // Reads some bytes. The error is `eof` if the peer has sent a TLS shutdown, and
   // `stream_truncated` if the connection ended without a shutdown.
-  void read_some(boost::asio::mutable_buffer room, Socket::Done done);
+  void read_some(boost::asio::mutable_buffer buffer, Socket::Done done);
   void write_some(std::span<const boost::asio::const_buffer> parts, Socket::Done done);
   // Sends a TLS shutdown, and calls `done` once the peer's shutdown has arrived.
   void shut_down(Socket::Done done);

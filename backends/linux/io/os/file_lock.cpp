@@ -18,7 +18,7 @@ constexpr int kPauses = 200;
 
 // Locks the file and returns the descriptor that holds the lock. On failure, returns a negative
 // value and sets `errno`.
-int locked(const std::string& path, bool patient) {
+int lock_descriptor(const std::string& path, bool patient) {
   const int file = open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
   if (file < 0) return file;
   int pauses = patient ? kPauses : 0;
@@ -35,8 +35,8 @@ int locked(const std::string& path, bool patient) {
   return file;
 }
 
-Result<int> held(const std::string& path, bool patient) {
-  const int file = locked(path, patient);
+Result<int> lock_or_error(const std::string& path, bool patient) {
+  const int file = lock_descriptor(path, patient);
   if (file >= 0) return file;
   if (errno == EWOULDBLOCK) return refuse(path + ": another process holds it");
   return refuse(path + ": " + strerror(errno));
@@ -44,12 +44,12 @@ Result<int> held(const std::string& path, bool patient) {
 
 }  // namespace
 
-Result<int> lock_file(const std::string& path) { return held(path, false); }
+Result<int> lock_file(const std::string& path) { return lock_or_error(path, false); }
 
-Result<int> await_lock(const std::string& path) { return held(path, true); }
+Result<int> await_lock(const std::string& path) { return lock_or_error(path, true); }
 
 Result<FileLock> try_lock(const std::string& path, bool patient) {
-  const int file = locked(path, patient);
+  const int file = lock_descriptor(path, patient);
   if (file >= 0) {
     return FileLock(new int(file), [](const int* held) {
       close(*held);

@@ -24,7 +24,7 @@ using OpenFolder = std::unique_ptr<DIR, int (*)(DIR*)>;
 
 // Opens `name` in the folder `above` without following a link. Fails if `name` is a mount point,
 // because the files there belong to someone else.
-Descriptor open_own(int above, const char* name, int flags) {
+Descriptor open_in_mount(int above, const char* name, int flags) {
   // The root of the tree, which is opened with AT_FDCWD, may be on any mount.
   return open_within(above, name, flags | O_NOFOLLOW, above == AT_FDCWD ? 0 : RESOLVE_NO_XDEV);
 }
@@ -32,20 +32,20 @@ Descriptor open_own(int above, const char* name, int flags) {
 // Opens the folder `name` in `above`. Returns null if it is not a folder, is not accessible, or is
 // a mount point.
 OpenFolder open_folder(int above, const char* name) {
-  Descriptor file = open_own(above, name, O_RDONLY | O_DIRECTORY);
+  Descriptor file = open_in_mount(above, name, O_RDONLY | O_DIRECTORY);
   return {file.get() < 0 ? nullptr : fdopendir(file.release()), closedir};
 }
 
 // One folder on the path from the root to the folder that is currently being visited.
 struct Level {
-  struct stat about {};
+  struct stat status {};
   // The subfolders that remain to be visited. They are taken from the back.
   std::vector<std::string> folders;
 };
 
 Level enter(DIR* folder, const TreeVisitor& visitor) {
   Level level;
-  fstat(dirfd(folder), &level.about);
+  fstat(dirfd(folder), &level.status);
   while (const dirent* const entry = readdir(folder)) {
     const std::string_view name = entry->d_name;
     struct stat about {};
@@ -54,7 +54,7 @@ Level enter(DIR* folder, const TreeVisitor& visitor) {
       continue;
     }
     const bool is_folder = S_ISDIR(about.st_mode);
-    if (is_folder && about.st_dev != level.about.st_dev) {
+    if (is_folder && about.st_dev != level.status.st_dev) {
       visitor.mounted(dirfd(folder), entry->d_name);
       continue;
     }
@@ -64,19 +64,19 @@ Level enter(DIR* folder, const TreeVisitor& visitor) {
   return level;
 }
 
-bool is_that_of(DIR* folder, const Level& level) {
+bool is_same_folder(DIR* folder, const Level& level) {
   struct stat about {};
-  return fstat(dirfd(folder), &about) == 0 && about.st_ino == level.about.st_ino &&
-         about.st_dev == level.about.st_dev;
+  return fstat(dirfd(folder), &about) == 0 && about.st_ino == level.status.st_ino &&
+         about.st_dev == level.status.st_dev;
 }
 
 // Walks down `way` from the root, and returns the deepest folder that has not been moved. Truncates
 // `way` after that folder.
-OpenFolder find_back(const std::string& root, std::vector<Level>& way) {
+OpenFolder reopen_path(const std::string& root, std::vector<Level>& way) {
   OpenFolder here = open_folder(AT_FDCWD, root.c_str());
   for (std::size_t i = 1; here && i < way.size(); ++i) {
     OpenFolder next = open_folder(dirfd(here.get()), way[i - 1].folders.back().c_str());
-    if (!next || !is_that_of(next.get(), way[i])) {
+    if (!next || !is_same_folder(next.get(), way[i])) {
       way.resize(i);
       break;
     }
@@ -101,7 +101,7 @@ void visit_below(const std::string& root, const TreeVisitor& visitor) {
       way.pop_back();
       if (way.empty()) return;
       here = open_folder(dirfd(here.get()), "..");
-      if (!here || !is_that_of(here.get(), way.back())) here = find_back(root, way);
+      if (!here || !is_same_folder(here.get(), way.back())) here = reopen_path(root, way);
       if (!here) return;
     }
     visitor.left(dirfd(here.get()), way.back().folders.back().c_str());
@@ -114,7 +114,7 @@ std::string path_of_open(const Descriptor& file) {
 }
 
 void clear_attributes(int folder, const char* name) {
-  const Descriptor found = open_own(folder, name, O_PATH);
+  const Descriptor found = open_in_mount(folder, name, O_PATH);
   struct stat about {};
   // Only regular files and folders are opened, because opening a device can have side effects.
   if (fstat(found.get(), &about) != 0 || !(S_ISREG(about.st_mode) || S_ISDIR(about.st_mode)))
@@ -174,7 +174,7 @@ int remove_tree(const std::string& root, const std::function<bool(const struct s
     if (!S_ISDIR(about.st_mode)) {
       if (!keeps || !keeps(about)) removal.remove(folder, name, 0);
     } else if ((about.st_mode & S_IRWXU) != S_IRWXU) {
-      chmod(path_of_open(open_own(folder, name, O_PATH | O_DIRECTORY)).c_str(), S_IRWXU);
+      chmod(path_of_open(open_in_mount(folder, name, O_PATH | O_DIRECTORY)).c_str(), S_IRWXU);
     }
   };
   const auto left = [&](int folder, const char* name) {

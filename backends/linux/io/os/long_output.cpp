@@ -37,7 +37,7 @@ OutputStart output_start(int file) {
   return start;
 }
 
-void shorten(int file, std::int64_t bytes_max) {
+void trim_output(int file, std::int64_t bytes_max) {
   struct stat about {};
   if (fstat(file, &about) != 0 || about.st_size <= bytes_max) return;
   const std::int64_t gone = (about.st_size - bytes_max / 2) / about.st_blksize * about.st_blksize;

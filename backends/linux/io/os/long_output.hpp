@@ -30,6 +30,6 @@ struct OutputStart {
 // If the file is longer than `bytes_max`, removes whole disk blocks from its beginning until about
 // half of `bytes_max` is left. This works on ext4 and XFS. On other file systems, the beginning
 // becomes a hole of zeros that uses no disk space.
-void shorten(int file, std::int64_t bytes_max);
+void trim_output(int file, std::int64_t bytes_max);
 
 }  // namespace meseta

@@ -25,11 +25,11 @@ constexpr std::uint64_t kPorts = 1'000;
 
 // Returns the megabytes that agents may use: `megabytes` minus the system's `reserve`, but at least
 // half of `megabytes`.
-std::uint64_t without(std::uint64_t megabytes, std::uint64_t reserve) {
+std::uint64_t usable_megabytes(std::uint64_t megabytes, std::uint64_t reserve) {
   return megabytes > 2 * reserve ? megabytes - reserve : megabytes / 2;
 }
 
-Resource whole(KnownName name, std::uint64_t amount) {
+Resource whole_resource(KnownName name, std::uint64_t amount) {
   return Resource::of(name, Quantity::whole(static_cast<std::int64_t>(amount)));
 }
 
@@ -46,8 +46,8 @@ Resources machine_resources(const std::string& work, std::uint32_t agents) {
 
   Resources resources(
       Resource::of(KnownName::Cpus, Quantity{static_cast<std::int64_t>(cpus * 1'000 / agents)}));
-  resources.add(whole(KnownName::Mem, without(mem, 1'024) / agents));
-  resources.add(whole(KnownName::Disk, without(free, 5 * 1'024) / agents));
+  resources.add(whole_resource(KnownName::Mem, usable_megabytes(mem, 1'024) / agents));
+  resources.add(whole_resource(KnownName::Disk, usable_megabytes(free, 5 * 1'024) / agents));
   resources.add(Resource::of(KnownName::Ports, Ranges({{kPortMin, kPortMin + kPorts}})));
   return resources;
 }

@@ -39,7 +39,7 @@ Result<void> NetworkNamespace::enter() const {
   return refuse(std::string("enter a network namespace: ") + strerror(errno));
 }
 
-Result<void> NetworkNamespace::keep_at(const std::string& path) const {
+Result<void> NetworkNamespace::bind_mount_at(const std::string& path) const {
   const Descriptor place(::open(path.c_str(), O_RDONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0400));
   const std::string source = "/proc/self/fd/" + std::to_string(file_.get());
   if (place.get() >= 0 && mount(source.c_str(), path.c_str(), nullptr, MS_BIND, nullptr) == 0) {

@@ -40,7 +40,7 @@ class NetworkNamespace {
   [[nodiscard]] Result<void> enter() const;
 
   // Bind-mounts the namespace on a new file at `path`, so that the namespace outlives this process.
-  [[nodiscard]] Result<void> keep_at(const std::string& path) const;
+  [[nodiscard]] Result<void> bind_mount_at(const std::string& path) const;
   [[nodiscard]] int descriptor() const { return file_.get(); }
 
  private:

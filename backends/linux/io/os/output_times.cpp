@@ -40,7 +40,7 @@ std::int64_t first_mark_unless(int index, const Early& early) {
 // Calls `read`, and repeats the call if the index was shortened meanwhile, because shortening moves
 // the marks within the file.
 template <class Read>
-auto read_steadily(int index, const Read& read) {
+auto read_consistently(int index, const Read& read) {
   constexpr int kAttemptsMax = 5;
   for (int attempt = 1;; ++attempt) {
     const OutputStart start = output_start(index);
@@ -75,7 +75,7 @@ TimedRange read_times(int index, std::int64_t begin, std::int64_t end) {
 
 }  // namespace
 
-void TimesWriter::note(std::size_t bytes) {
+void TimesWriter::record_write(std::size_t bytes) {
   if (index_ < 0) return;
   timespec clock{};
   clock_gettime(CLOCK_REALTIME, &clock);
@@ -101,11 +101,11 @@ void TimesWriter::mark(std::int64_t now) {
 }
 
 TimedRange times_between(int index, std::int64_t begin, std::int64_t end) {
-  return read_steadily(index, [&] { return read_times(index, begin, end); });
+  return read_consistently(index, [&] { return read_times(index, begin, end); });
 }
 
 std::int64_t offset_at_time(int index, std::int64_t time, std::int64_t end) {
-  return read_steadily(index, [&]() -> std::int64_t {
+  return read_consistently(index, [&]() -> std::int64_t {
     const std::int64_t place =
         first_mark_unless(index, [&](const TimeMark& mark) { return mark.time < time; });
     if (place == 0 || mark_at(index, place - 1).time <= 0) return 0;

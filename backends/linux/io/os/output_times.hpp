@@ -24,7 +24,7 @@ namespace meseta {
 
 // The minimum time between two marks, in nanoseconds.
 inline constexpr std::int64_t kTimeGrain = 2'000'000;
-inline constexpr std::string_view kTimesEnding = "_times";
+inline constexpr std::string_view kTimesSuffix = "_times";
 
 // One entry of the times index, in the binary layout that the index file uses.
 struct TimeMark {
@@ -35,7 +35,7 @@ struct TimeMark {
 
 // Returns the path of the times index for the output file `name` in `sandbox`.
 [[nodiscard]] inline std::string times_path(const std::string& sandbox, const std::string& name) {
-  return sandbox + "." + name + std::string(kTimesEnding);
+  return sandbox + "." + name + std::string(kTimesSuffix);
 }
 
 // TimesWriter appends marks to the times index of one output file. It owns neither the output's nor
@@ -46,7 +46,7 @@ class TimesWriter {
   TimesWriter(int output, int index) : output_(output), index_(index) {}
 
   // Records the current time in the index. Call it just before writing `bytes` bytes to the output.
-  void note(std::size_t bytes);
+  void record_write(std::size_t bytes);
 
  private:
   void mark(std::int64_t now);

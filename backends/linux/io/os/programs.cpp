@@ -102,15 +102,16 @@ Result<std::string> run_program(const ProgramRun& run) {
   const Descriptor input(memfd_create("input", MFD_CLOEXEC));
   const Descriptor output(memfd_create("output", MFD_CLOEXEC));
   if (output.get() < 0 || pwrite(input.get(), run.input.data(), run.input.size(), 0) < 0)
-    return refuse(run.words.front() + ": " + strerror(errno));
-  const auto child = fork_program(run.words, input.get(), output.get(), user);
+    return refuse(run.arguments.front() + ": " + strerror(errno));
+  const auto child = fork_program(run.arguments, input.get(), output.get(), user);
   TRY(child);
   int status = 0;
   while (waitpid(*child, &status, 0) < 0 && errno == EINTR) continue;
   std::string text = read_file("/proc/self/fd/" + std::to_string(output.get())).value_or("");
   if (status == 0) return text;
-  if (run.tells_cause_first) text.resize(std::min(text.size(), text.find('\n')));
-  return refuse(text.empty() ? run.words.front() + " has failed" : last_line_of(std::move(text)));
+  if (run.error_in_first_line) text.resize(std::min(text.size(), text.find('\n')));
+  return refuse(text.empty() ? run.arguments.front() + " has failed"
+                             : last_line_of(std::move(text)));
 }
 
 std::string last_line_of(std::string text) {

@@ -26,13 +26,13 @@ namespace meseta {
                                         const std::string& log_file);
 
 struct ProgramRun {
-  std::vector<std::string> words;
+  std::vector<std::string> arguments;
   std::string input = {};
   // The user to run the program as. If empty, it runs as the user of this process.
   std::string user = {};
   // If true, a failure is reported with the first line of the program's output instead of the last
   // line.
-  bool tells_cause_first = false;
+  bool error_in_first_line = false;
 };
 // Runs a program to completion, and returns its stdout and stderr combined. If the exit status is
 // not 0, returns an error whose message is one line of that output, by default the last.

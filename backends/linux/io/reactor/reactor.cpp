@@ -121,22 +121,22 @@ Reactor::~Reactor() = default;
 
 asio::io_context& Reactor::io() { return asio_->io; }
 
-void Reactor::turn() {
+void Reactor::schedule_turn() {
   ++asio_->turns_asked;
-  if (turning_) return;
-  turning_ = true;
-  asio::post(asio_->io, [this] { spin(); });
+  if (turn_scheduled_) return;
+  turn_scheduled_ = true;
+  asio::post(asio_->io, [this] { run_turn(); });
 }
 
-void Reactor::spin() {
-  turning_ = false;
+void Reactor::run_turn() {
+  turn_scheduled_ = false;
   for (const auto& work : before_turns_) work();
   if (!guest_) {
     handle_events();
   } else if (const Duration pause = guest_->turn(); pause > Duration{}) {
     wake(clock_.now() + pause);
   } else {
-    turn();
+    schedule_turn();
   }
   for (const auto& work : after_turns_) work();
 }
@@ -148,7 +148,7 @@ void Reactor::handle_events() {
   const std::int64_t most = kEventsMax + kEventsPerCall * std::exchange(asio_->turns_asked, 0);
   for (std::int64_t events = 0; loop_.step(); ++events) {
     if (events == most) {
-      turn();
+      schedule_turn();
       break;
     }
   }
@@ -157,15 +157,15 @@ void Reactor::handle_events() {
 // Schedules a turn for the time `at`. Each turn asks for a new time, usually a later one. So a
 // timer that is set to an earlier time is left alone, and is set again when it fires.
 void Reactor::wake(Time at) {
-  wanted_at_ = at;
+  next_turn_at_ = at;
   if (alarm_at_ && *alarm_at_ <= at) return;
   alarm_at_ = at;
   asio_->alarm.expires_after(chrono(std::max(Duration{}, at - clock_.now())));
   asio_->alarm.async_wait([this](const boost::system::error_code& error) {
     if (error) return;
     alarm_at_.reset();
-    if (clock_.now() < wanted_at_) return wake(wanted_at_);
-    turn();
+    if (clock_.now() < next_turn_at_) return wake(next_turn_at_);
+    schedule_turn();
   });
 }
 
@@ -249,7 +249,7 @@ void Reactor::run_for(Duration span) { run_until(clock_.now() + span); }
 void Reactor::run_until(Time end) {
   asio_->io.restart();
   const auto work = asio::make_work_guard(asio_->io);
-  turn();
+  schedule_turn();
   while (clock_.now() < end && !asio_->io.stopped()) {
     if (!steps_.empty()) {
       run_steps();

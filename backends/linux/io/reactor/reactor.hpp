@@ -52,7 +52,7 @@ class Reactor {
   [[nodiscard]] boost::asio::io_context& io();
 
   // Schedules a turn of the engine's loop. Call it after posting to the loop.
-  void turn();
+  void schedule_turn();
   // Registers `work` to be called in every turn, before the events are handled.
   void before_turns(std::function<void()> work) { before_turns_.push_back(std::move(work)); }
   // Registers `work` to be called after every turn. If `work` posts to the loop, it must call
@@ -100,7 +100,7 @@ class Reactor {
  private:
   struct Asio;
 
-  void spin();
+  void run_turn();
   void handle_events();
   void run_until(Time end);
   void run_steps();
@@ -113,8 +113,8 @@ class Reactor {
   std::vector<std::function<void()>> before_turns_;
   std::vector<std::function<void()>> after_turns_;
   std::deque<std::function<void()>> steps_;  // The pending steps from between_turns().
-  bool turning_ = false;
-  Time wanted_at_;  // The time at which the loop wants its next turn.
+  bool turn_scheduled_ = false;
+  Time next_turn_at_;  // The time at which the loop wants its next turn.
   // The time at which the wake-up timer fires. Empty if the timer is not set.
   std::optional<Time> alarm_at_;
 };

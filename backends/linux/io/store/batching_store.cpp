@@ -10,11 +10,11 @@ BatchingStore::BatchingStore(Reactor& reactor) : reactor_(reactor) {
   reactor.after_turns([this] { write_all(); });
 }
 
-void BatchingStore::join(NodeId node, std::shared_ptr<RecordSink> log) {
+void BatchingStore::add_node(NodeId node, std::shared_ptr<RecordSink> log) {
   nodes_[node] = {.log = std::move(log)};
 }
 
-void BatchingStore::leave(NodeId node) {
+void BatchingStore::remove_node(NodeId node) {
   if (const auto found = nodes_.find(node); found != nodes_.end()) {
     const Node& leaving = found->second;
     if (!leaving.log->abandon() && leaving.writing.valid()) leaving.writing.wait();
@@ -31,13 +31,13 @@ void BatchingStore::persist(NodeId from, std::uint64_t ticket, Ref<Record> recor
   node.tickets.push_back(ticket);
   const Ref<Record> stored = api::without_task_secrets(std::move(record));
   node.records.push_back(RecordLog::encoded(*stored, node.log->encoding()));
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 void BatchingStore::write_all() {
   for (const NodeId id : std::exchange(waiting_, {})) {
     Node& node = nodes_.at(id);
-    if (!node.writing.valid() && node.obstacle.empty()) write(id, node);
+    if (!node.writing.valid() && node.write_error.empty()) write(id, node);
   }
 }
 
@@ -59,8 +59,8 @@ void BatchingStore::begin(NodeId id, Node& node,
       Reactor::BackgroundQueue::Store, [append] { (*append)(); },
       [this, id, transaction, number = node.transaction] {
         // Ignore the result if the node has left in the meantime, even if it has joined again.
-        const auto its = nodes_.find(id);
-        if (its != nodes_.end() && its->second.transaction == number) written(id, transaction);
+        const auto found = nodes_.find(id);
+        if (found != nodes_.end() && found->second.transaction == number) written(id, transaction);
       });
 }
 
@@ -70,17 +70,17 @@ void BatchingStore::written(NodeId id, const std::shared_ptr<const Transaction>&
   if (stored && node.is_still_leader && !node.is_still_leader()) {
     stored = refuse("another master may be the leader by now");
   }
-  if (!stored && node.insists) {
+  if (!stored && node.retries) {
     const std::string& why = stored.error().message;
-    if (std::exchange(node.obstacle, why) != why) failed_(node.log->path(), why);
+    if (std::exchange(node.write_error, why) != why) failed_(node.log->path(), why);
     return reactor_.after(seconds(1), [this, id, transaction, number = node.transaction] {
       // If the node has joined again, its new log must not get the old records.
-      const auto its = nodes_.find(id);
-      if (its != nodes_.end() && its->second.transaction == number)
-        begin(id, its->second, transaction);
+      const auto found = nodes_.find(id);
+      if (found != nodes_.end() && found->second.transaction == number)
+        begin(id, found->second, transaction);
     });
   }
-  node.obstacle.clear();
+  node.write_error.clear();
   if (stored) ++node.writes;
   report(id, transaction->tickets, stored.has_value());
   if (!stored) {  // The queued records are refused too, so that the log has no gaps.
@@ -90,7 +90,7 @@ void BatchingStore::written(NodeId id, const std::shared_ptr<const Transaction>&
   } else if (!node.tickets.empty()) {
     write(id, node);
   }
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 void BatchingStore::report(NodeId id, const std::vector<std::uint64_t>& tickets, bool stored) {
@@ -106,7 +106,7 @@ void BatchingStore::report(NodeId id, const std::vector<std::uint64_t>& tickets,
 
 // Queued records of the previous epoch are dropped without a report, because nothing waits for
 // them.
-void BatchingStore::elect(NodeId master, Epoch epoch, std::function<bool()> is_still_leader) {
+void BatchingStore::set_leader(NodeId master, Epoch epoch, std::function<bool()> is_still_leader) {
   Node& node = nodes_.at(master);
   node.epoch = epoch;
   node.is_still_leader = std::move(is_still_leader);

@@ -24,22 +24,24 @@ class BatchingStore final : public Store {
   explicit BatchingStore(Reactor& reactor);
 
   // Makes `node` write its records to `log` from now on. Several masters can share one log.
-  void join(NodeId node, std::shared_ptr<RecordSink> log);
+  void add_node(NodeId node, std::shared_ptr<RecordSink> log);
   // From now on, a failed write of `node` is not reported to the node. Instead, it is retried every
   // second, and later records wait behind it.
-  void insist(NodeId node) { nodes_.at(node).insists = true; }
-  // Returns the error of the write that is being retried for `node` (see insist()), or an empty
-  // string if no write is being retried.
-  [[nodiscard]] const std::string& obstacle(NodeId node) const { return nodes_.at(node).obstacle; }
+  void retry_failed_writes(NodeId node) { nodes_.at(node).retries = true; }
+  // Returns the error of the write that is being retried for `node` (see retry_failed_writes()), or
+  // an empty string if no write is being retried.
+  [[nodiscard]] const std::string& write_error(NodeId node) const {
+    return nodes_.at(node).write_error;
+  }
   // Returns the number of transactions of `node` that have been stored since it joined.
   [[nodiscard]] std::uint64_t writes(NodeId node) const { return nodes_.at(node).writes; }
   // Removes `node`. Abandons its current write if the log supports that, and otherwise waits for
   // the write. Later records of the node are refused.
-  void leave(NodeId node);
+  void remove_node(NodeId node);
   // Makes `master` write in `epoch` from now on. A write counts as stored only if the master is
   // still the leader afterwards, so `is_still_leader` is called after each write. It may be null if
   // no other master can take over.
-  void elect(NodeId master, Epoch epoch, std::function<bool()> is_still_leader = nullptr);
+  void set_leader(NodeId master, Epoch epoch, std::function<bool()> is_still_leader = nullptr);
   void on_step_down(std::function<void(NodeId)> resigned) { resigned_ = std::move(resigned); }
   // A callback that receives the path of a log that could not be written, and the reason.
   using Failed = std::function<void(const std::string& path, const std::string& why)>;
@@ -60,8 +62,8 @@ class BatchingStore final : public Store {
     // in progress.
     std::future<Result<void>> writing;
     std::uint64_t transaction = 0;  // The number of the node's most recently started transaction.
-    bool insists = false;
-    std::string obstacle;
+    bool retries = false;
+    std::string write_error;
     std::uint64_t writes = 0;
   };
   struct Transaction {

@@ -41,7 +41,7 @@ ClusterIdentity read_identity(const std::string& folder) {
   return identity;
 }
 
-Result<ClusterId> found_cluster(const std::string& folder, ClusterId wanted) {
+Result<ClusterId> ensure_cluster_id(const std::string& folder, ClusterId wanted) {
   ClusterIdentity identity = read_identity(folder);
   if (wanted.valid()) return wanted;
   if (identity.id.valid()) return identity.id;

@@ -30,7 +30,7 @@ struct ClusterIdentity {
 // Returns the cluster id for a master that does not lead yet. This is `wanted`, the id that the
 // operator has set, if it is valid. Otherwise it is the id in `folder`, where a random id is stored
 // first if the folder has none.
-[[nodiscard]] Result<ClusterId> found_cluster(const std::string& folder, ClusterId wanted);
+[[nodiscard]] Result<ClusterId> ensure_cluster_id(const std::string& folder, ClusterId wanted);
 
 // A Claimant describes a master that is becoming the leader and claims the registry.
 struct Claimant {

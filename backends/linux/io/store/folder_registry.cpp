@@ -87,18 +87,18 @@ Result<void> check_no_lock_is_lost(const FolderRegistry::Options& options) {
 }
 
 template <class Value>
-Result<Value> of_database(const std::string& path, Result<Value> result) {
+Result<Value> with_path_in_error(const std::string& path, Result<Value> result) {
   if (!result) return refuse(path + ": " + result.error().message);
   return result;
 }
 
 // Reads the whole registry from `log`, which is the database at `path` or a copy of that database.
 Result<RegistryContent> folder_content(const RecordLog& log, const std::string& path) {
-  auto counters = of_database(path, log.counters());
+  auto counters = with_path_in_error(path, log.counters());
   TRY(counters);
-  auto records = of_database(path, log.read());
+  auto records = with_path_in_error(path, log.read());
   TRY(records);
-  auto entries = of_database(path, log.entries());
+  auto entries = with_path_in_error(path, log.entries());
   TRY(entries);
   for (const char* const name : EntryFiles::kNames) {
     if (counts_in_database(*counters, name)) continue;
@@ -121,7 +121,7 @@ Result<RegistryContent> content_of_copy(const std::string& path) {
   if (mkdtemp(scratch.data()) == nullptr) return refuse(scratch + ": " + strerror(errno));
   const std::string copy = scratch + "/registry.db";
   auto content = copy_database(path, copy).and_then([&]() -> Result<RegistryContent> {
-    const auto log = RecordLog::open(copy, {.alone = true, .convert = false});
+    const auto log = RecordLog::open(copy, {.exclusive = true, .convert = false});
     if (!log) return refuse(path + log.error().message.substr(copy.size()));
     return folder_content(**log, path);
   });
@@ -164,9 +164,9 @@ Result<void> FolderRegistry::check_no_successor() const {
 }
 
 Result<void> FolderRegistry::begin_epoch(const Claimant& claimant) {
-  auto counters = of_database(path_, log_->counters());
+  auto counters = with_path_in_error(path_, log_->counters());
   TRY(counters);
-  const auto bytes = of_database(path_, log_->record_bytes());
+  const auto bytes = with_path_in_error(path_, log_->record_bytes());
   TRY(bytes);
   const ClusterIdentity stored = counted_identity(*counters);
   const auto identity = next_identity(stored, *bytes == 0, claimant, path_);
@@ -178,7 +178,7 @@ Result<void> FolderRegistry::begin_epoch(const Claimant& claimant) {
   epoch_ = identity->epoch;
   record_bytes_ = *bytes;
   compacted_bytes_ = (*counters)[kCompactedBytes];
-  return of_database(path_, log_->apply(edit, stored.epoch));
+  return with_path_in_error(path_, log_->apply(edit, stored.epoch));
 }
 
 Result<RegistryContent> FolderRegistry::claim(const Claimant& claimant) {
@@ -201,7 +201,7 @@ Result<void> FolderRegistry::write(const RecordLog::Edit& edit,
                                    std::span<const EntryChange> files) {
   EntryFiles change(options_.folder);
   TRY(change.prepare(files));
-  TRY(of_database(path_, log_->apply(edit, epoch_)));
+  TRY(with_path_in_error(path_, log_->apply(edit, epoch_)));
   TRY(check_no_successor());
   return change.publish();
 }
@@ -276,9 +276,9 @@ Result<void> FolderRegistry::replace(const RegistryContent& content) {
   const std::string unfinished = folder + kUnfinishedMark;
   TRY(write_durably(unfinished, ""));
   TRY(remove_moved_marks(folder));
-  TRY(open({.strict = false, .alone = options_.log.alone, .convert = false}));
+  TRY(open({.strict = false, .exclusive = options_.log.exclusive, .convert = false}));
   const Epoch latest = std::max(content.identity.epoch, read_identity(folder).epoch);
-  const auto epoch = of_database(path_, log_->raise_epoch({latest.value + 1}));
+  const auto epoch = with_path_in_error(path_, log_->raise_epoch({latest.value + 1}));
   TRY(epoch);
   epoch_ = *epoch;
   const ClusterIdentity identity{content.identity.id, epoch_};

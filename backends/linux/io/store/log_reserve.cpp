@@ -20,17 +20,18 @@ constexpr const char* kSpareLog = "reserve";
 LogReserve::LogReserve(const std::string& database, std::uint64_t bytes)
     : folder_(database.substr(0, database.rfind('/') + 1)),
       log_path_(database + "-wal"),
-      bytes_(static_cast<std::int64_t>(std::min(bytes, DiskRoom::of(folder_).bytes / 16) / 2)) {}
+      bytes_(static_cast<std::int64_t>(std::min(bytes, DiskCapacity::of(folder_).bytes / 16) / 2)) {
+}
 
 bool LogReserve::use_if_full() const {
-  if (bytes_ == 0 || !DiskRoom::of(folder_).full()) return false;
+  if (bytes_ == 0 || !DiskCapacity::of(folder_).full()) return false;
   // Never replace an existing log. After a crash, the log is still there with its records and its
   // reserved space.
   renameat2(AT_FDCWD, (folder_ + kSpareLog).c_str(), AT_FDCWD, log_path_.c_str(), RENAME_NOREPLACE);
   return true;
 }
 
-void LogReserve::renew() {
+void LogReserve::replenish() {
   if (bytes_ == 0) return;
   constexpr int kWrite = O_WRONLY | O_CLOEXEC | O_NOFOLLOW;
   // Closing a descriptor releases the process's POSIX locks on the file. Opening a second

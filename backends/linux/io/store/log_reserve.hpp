@@ -28,13 +28,13 @@ class LogReserve {
   // opened.
   [[nodiscard]] bool use_if_full() const;
   // Refills the reserved space of both files, as far as the disk allows. The database must be open.
-  void renew();
+  void replenish();
 
   // Returns the number of bytes that are reserved for each of the two files.
   [[nodiscard]] std::int64_t bytes() const { return bytes_; }
   // Returns true if the reserve file is not allocated, so that the next process would find no
   // reserve.
-  [[nodiscard]] bool spent() const { return bytes_ > 0 && !has_spare_; }
+  [[nodiscard]] bool is_used_up() const { return bytes_ > 0 && !has_spare_; }
 
  private:
   bool allocate(const Descriptor& file);

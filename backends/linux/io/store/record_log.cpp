@@ -19,7 +19,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::int64_t kApplication = 0x4d455354;  // "MEST"
+constexpr std::int64_t kApplicationId = 0x4d455354;  // "MEST"
 
 // The `user_version` of a database is the encoding of its records. The oldest databases are an
 // exception: they have version 1, which stands for kOldestEncoding.
@@ -31,8 +31,8 @@ std::uint32_t encoding_of(std::int64_t version) {
 
 // Returns the SQL that marks a database as a Meseta database and stores the encoding of its
 // records.
-std::string marks(std::uint32_t encoding) {
-  return "PRAGMA application_id=" + std::to_string(kApplication) +
+std::string header_sql(std::uint32_t encoding) {
+  return "PRAGMA application_id=" + std::to_string(kApplicationId) +
          "; PRAGMA user_version=" + std::to_string(encoding) + ";";
 }
 
@@ -55,18 +55,19 @@ RecordLog::~RecordLog() {
   statements_.clear();
   // If there is no reserve file, keep the write-ahead log, as after a crash. On a full disk, the
   // next process could not create a new log.
-  if (reserve_.spent()) sqlite3_db_config(database_, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
+  if (reserve_.is_used_up())
+    sqlite3_db_config(database_, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
   sqlite3_close(database_);
 }
 
 RecordLog::Statement RecordLog::statement(std::string_view sql) const {
   auto found = statements_.find(sql);
   if (found == statements_.end()) {
-    sqlite3_stmt* made = nullptr;
+    sqlite3_stmt* prepared = nullptr;
     sqlite3_prepare_v3(database_, sql.data(), static_cast<int>(sql.size()),
-                       SQLITE_PREPARE_PERSISTENT, &made, nullptr);
-    if (made == nullptr) return nullptr;
-    found = statements_.emplace(sql, Kept(made)).first;
+                       SQLITE_PREPARE_PERSISTENT, &prepared, nullptr);
+    if (prepared == nullptr) return nullptr;
+    found = statements_.emplace(sql, CachedStatement(prepared)).first;
   }
   return Statement(found->second.get());
 }
@@ -84,7 +85,7 @@ Result<void> RecordLog::run(std::string_view sql) {
   return refuse(last_error());
 }
 
-Result<std::int64_t> RecordLog::number(std::string_view sql) const {
+Result<std::int64_t> RecordLog::query_number(std::string_view sql) const {
   const Statement running = statement(sql);
   if (!running || sqlite3_step(running.get()) != SQLITE_ROW) return refuse(last_error());
   return sqlite3_column_int64(running.get(), 0);
@@ -92,7 +93,7 @@ Result<std::int64_t> RecordLog::number(std::string_view sql) const {
 
 // Runs `change` in one transaction, which is rolled back if it fails.
 template <class Change>
-Result<void> RecordLog::change(Change&& change) {
+Result<void> RecordLog::in_transaction(Change&& change) {
   for (bool first = true;; first = false) {
     TRY(run("BEGIN IMMEDIATE"));
     Result<void> done = change();
@@ -135,8 +136,8 @@ Result<std::unique_ptr<RecordLog>> RecordLog::open_file(const std::string& path,
   }
   // Create the file with mode 0600, because records of tasks contain secrets. SQLite creates its
   // auxiliary files with the same mode.
-  const int made = ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-  if (made >= 0) close(made);
+  const int new_file = ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  if (new_file >= 0) close(new_file);
   sqlite3* database = nullptr;
   // SQLite's own mutex is not needed, because `mutex_` is held for each transaction.
   constexpr int kFlags =
@@ -149,12 +150,12 @@ Result<std::unique_ptr<RecordLog>> RecordLog::open_file(const std::string& path,
     damaged = why == SQLITE_CORRUPT || why == SQLITE_NOTADB;
     return refuse(path + ": " + ready.error().message);
   }
-  damaged = !options.strict && !log->sound();
-  if (!damaged) log->reserve_room();
+  damaged = !options.strict && !log->is_intact();
+  if (!damaged) log->reserve_space();
   return log;
 }
 
-bool RecordLog::sound() const {
+bool RecordLog::is_intact() const {
   const Statement checking = statement("PRAGMA quick_check(1)");
   if (!checking || sqlite3_step(checking.get()) != SQLITE_ROW) return false;
   const unsigned char* const answer = sqlite3_column_text(checking.get(), 0);
@@ -164,16 +165,16 @@ bool RecordLog::sound() const {
 Result<void> RecordLog::prepare() {
   // In exclusive mode, SQLite needs no shared-memory file, which it could not create on a full
   // disk.
-  if (reserve_.use_if_full() || options_.alone) {
+  if (reserve_.use_if_full() || options_.exclusive) {
     TRY(execute("PRAGMA locking_mode=EXCLUSIVE"));
   }
   // These settings make SQLite sync the write-ahead log with each transaction.
   if (auto done = execute("PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL"); !done) return done;
-  const auto application = number("PRAGMA application_id");
-  const auto version = number("PRAGMA user_version");
+  const auto application = query_number("PRAGMA application_id");
+  const auto version = query_number("PRAGMA user_version");
   if (!application) return refuse(application.error().message);
   if (!version) return refuse(version.error().message);
-  if (*application != 0 && *application != kApplication) {
+  if (*application != 0 && *application != kApplicationId) {
     return refuse("the database belongs to another program");
   }
   if (*version > kEncoding) {
@@ -186,31 +187,31 @@ Result<void> RecordLog::prepare() {
       TRY(convert(std::exchange(encoding_, kEncoding)));
     }
   }
-  const auto counted = change([&] {
+  const auto counted = in_transaction([&] {
     return execute(
         "CREATE TABLE IF NOT EXISTS record(number INTEGER PRIMARY KEY, bytes BLOB);"
         "CREATE TABLE IF NOT EXISTS counter(name TEXT PRIMARY KEY, value INTEGER);"
         "INSERT OR IGNORE INTO counter VALUES('epoch', 0), ('openings', 0);"
         "UPDATE counter SET value = value + 1 WHERE name = 'openings';" +
-        marks(encoding_));
+        header_sql(encoding_));
   });
   TRY(counted);
-  const auto openings = number("SELECT value FROM counter WHERE name = 'openings'");
+  const auto openings = query_number("SELECT value FROM counter WHERE name = 'openings'");
   if (!openings) return refuse(openings.error().message);
   openings_ = static_cast<std::uint32_t>(*openings - 1);
   return {};
 }
 
-void RecordLog::reserve_room() {
+void RecordLog::reserve_space() {
   // Truncate the write-ahead log to 32 MiB after large transactions.
   static_cast<void>(execute("PRAGMA journal_size_limit=33554432"));
-  reserve_.renew();
+  reserve_.replenish();
   if (options_.compact == nullptr || reserve_.bytes() == 0) return;
   // Make the database file grow in preallocated chunks. The compacted records stay within one
   // chunk, so writes keep working however long the disk is full.
   constexpr std::int64_t kPageBytes = 4'096;
   auto step = static_cast<int>(reserve_.bytes() / 4 / kPageBytes * kPageBytes);
-  sqlite3_int64 size = number("PRAGMA page_count").value_or(1) * kPageBytes;
+  sqlite3_int64 size = query_number("PRAGMA page_count").value_or(1) * kPageBytes;
   sqlite3_file_control(database_, nullptr, SQLITE_FCNTL_CHUNK_SIZE, &step);
   sqlite3_file_control(database_, nullptr, SQLITE_FCNTL_SIZE_HINT, &size);
 }
@@ -219,9 +220,9 @@ void RecordLog::reserve_room() {
 Result<void> RecordLog::convert(std::uint32_t encoding) {
   const auto records = read(encoding);
   TRY(records);
-  return change([&]() -> Result<void> {
+  return in_transaction([&]() -> Result<void> {
     TRY(overwrite(*records, encoding_));
-    return execute(marks(encoding_));
+    return execute(header_sql(encoding_));
   });
 }
 
@@ -281,7 +282,7 @@ Result<void> RecordLog::insert(std::span<const std::string> records) {
 }
 
 Result<void> RecordLog::check_epoch(Epoch epoch) const {
-  const auto newest = number("SELECT value FROM counter WHERE name = 'epoch'");
+  const auto newest = query_number("SELECT value FROM counter WHERE name = 'epoch'");
   TRY(newest);
   if (*newest == epoch.value) return {};
   return refuse("epoch " + std::to_string(epoch.value) + " has ended: the latest is " +
@@ -290,7 +291,7 @@ Result<void> RecordLog::check_epoch(Epoch epoch) const {
 
 Result<void> RecordLog::append(std::span<const std::string> records, Epoch epoch) {
   const std::lock_guard lock(mutex_);
-  const auto appended = change([&]() -> Result<void> {
+  const auto appended = in_transaction([&]() -> Result<void> {
     TRY(check_epoch(epoch));
     return insert(records);
   });
@@ -302,7 +303,7 @@ Result<void> RecordLog::append(std::span<const std::string> records, Epoch epoch
       added_bytes_ > std::max({kept_bytes_, of_reserve, kAddedBytesMin})) {
     static_cast<void>(compact());
   }
-  reserve_.renew();
+  reserve_.replenish();
   return {};
 }
 
@@ -321,9 +322,9 @@ Result<std::vector<Record>> RecordLog::compact() {
   for (Record& record : *records) all.push_back(make_ref(std::move(record)));
   std::vector<Record> kept = options_.compact(all);
   if (kept.size() < all.size())
-    static_cast<void>(change([&] { return overwrite(kept, encoding_); }));
+    static_cast<void>(in_transaction([&] { return overwrite(kept, encoding_); }));
   kept_bytes_ =
-      static_cast<std::size_t>(number("SELECT sum(length(bytes)) FROM record").value_or(0));
+      static_cast<std::size_t>(query_number("SELECT sum(length(bytes)) FROM record").value_or(0));
   return kept;
 }
 
@@ -338,7 +339,7 @@ Result<Epoch> RecordLog::raise_epoch(Epoch at_least) {
   const std::lock_guard lock(mutex_);
   TRY(execute("UPDATE counter SET value = max(value + 1, " + std::to_string(at_least.value) +
               ") WHERE name = 'epoch'"));
-  const auto epoch = number("SELECT value FROM counter WHERE name = 'epoch'");
+  const auto epoch = query_number("SELECT value FROM counter WHERE name = 'epoch'");
   TRY(epoch);
   return Epoch{static_cast<std::uint32_t>(*epoch)};
 }
@@ -359,7 +360,7 @@ Result<void> RecordLog::write(const EntryChange& entry) {
 Result<void> RecordLog::write(const Edit& edit) {
   if (const RegistryContent* const content = edit.content) {
     TRY(overwrite(content->records, content->encoding));
-    TRY(execute(marks(content->encoding) + "DROP TABLE IF EXISTS entry"));
+    TRY(execute(header_sql(content->encoding) + "DROP TABLE IF EXISTS entry"));
     for (const auto& [name, value] : content->entries) {
       TRY(write(EntryChange{name, value}));
     }
@@ -379,12 +380,12 @@ Result<void> RecordLog::write(const Edit& edit) {
 
 Result<void> RecordLog::apply(const Edit& edit, Epoch epoch) {
   const std::lock_guard lock(mutex_);
-  TRY(change([&] { return check_epoch(epoch).and_then([&] { return write(edit); }); }));
+  TRY(in_transaction([&] { return check_epoch(epoch).and_then([&] { return write(edit); }); }));
   if (edit.content != nullptr) {
     encoding_ = edit.content->encoding;
     shrink();
   }
-  reserve_.renew();
+  reserve_.replenish();
   return {};
 }
 
@@ -392,13 +393,13 @@ Result<void> RecordLog::apply(const Edit& edit, Epoch epoch) {
 // so vacuuming is worthwhile only if the file is much larger than its content.
 void RecordLog::shrink() {
   constexpr std::int64_t kFreePagesMin = 1'024;
-  const std::int64_t free = number("PRAGMA freelist_count").value_or(0);
-  if (free > std::max(kFreePagesMin, number("PRAGMA page_count").value_or(0) / 4 * 3)) {
+  const std::int64_t free = query_number("PRAGMA freelist_count").value_or(0);
+  if (free > std::max(kFreePagesMin, query_number("PRAGMA page_count").value_or(0) / 4 * 3)) {
     static_cast<void>(execute("VACUUM; PRAGMA wal_checkpoint"));
   }
 }
 
-Result<RegistryEntries> RecordLog::pairs(std::string_view sql) const {
+Result<RegistryEntries> RecordLog::query_pairs(std::string_view sql) const {
   const Statement reading = statement(sql);
   if (!reading) return refuse(last_error());
   const auto column = [&](int place) {
@@ -414,7 +415,7 @@ Result<RegistryEntries> RecordLog::pairs(std::string_view sql) const {
 
 Result<RecordLog::Counters> RecordLog::counters() const {
   const std::lock_guard lock(mutex_);
-  const auto texts = pairs("SELECT name, value FROM counter");
+  const auto texts = query_pairs("SELECT name, value FROM counter");
   TRY(texts);
   Counters all;
   for (const auto& [name, text] : *texts) {
@@ -425,15 +426,15 @@ Result<RecordLog::Counters> RecordLog::counters() const {
 
 Result<RegistryEntries> RecordLog::entries() const {
   const std::lock_guard lock(mutex_);
-  const auto tables = number("SELECT count(*) FROM sqlite_master WHERE name = 'entry'");
+  const auto tables = query_number("SELECT count(*) FROM sqlite_master WHERE name = 'entry'");
   TRY(tables);
   if (*tables == 0) return RegistryEntries();
-  return pairs("SELECT name, value FROM entry");
+  return query_pairs("SELECT name, value FROM entry");
 }
 
 Result<std::int64_t> RecordLog::record_bytes() const {
   const std::lock_guard lock(mutex_);
-  return number("SELECT sum(length(bytes)) FROM record");
+  return query_number("SELECT sum(length(bytes)) FROM record");
 }
 
 }  // namespace meseta

@@ -40,7 +40,7 @@ struct RecordLogOptions {
   // If true, the database is locked so that no other process can open it. This is required if
   // another machine may open the file later. Without the lock, SQLite coordinates its write-ahead
   // log through shared memory, which works only on one machine.
-  bool alone = false;
+  bool exclusive = false;
   // If true, records in an earlier encoding are converted when the file is opened. If false, new
   // records are written in the file's existing encoding, so that older programs can still open it.
   bool convert = true;
@@ -110,7 +110,7 @@ class RecordLog final : public RecordSink {
   struct Resetter {
     void operator()(sqlite3_stmt* statement) const;
   };
-  using Kept = std::unique_ptr<sqlite3_stmt, Finalizer>;
+  using CachedStatement = std::unique_ptr<sqlite3_stmt, Finalizer>;
   using Statement = std::unique_ptr<sqlite3_stmt, Resetter>;
 
   // Returns the prepared statement for `sql`. It is compiled only once, and is reset when the
@@ -120,9 +120,9 @@ class RecordLog final : public RecordSink {
   [[nodiscard]] static Result<std::unique_ptr<RecordLog>> open_file(const std::string& path,
                                                                     RecordLogOptions options,
                                                                     bool& damaged);
-  [[nodiscard]] bool sound() const;
+  [[nodiscard]] bool is_intact() const;
   [[nodiscard]] Result<void> prepare();
-  void reserve_room();
+  void reserve_space();
   [[nodiscard]] Result<std::vector<Record>> compact();
   [[nodiscard]] Result<void> convert(std::uint32_t encoding);
   [[nodiscard]] Result<std::vector<Record>> read(std::uint32_t encoding) const;
@@ -130,19 +130,19 @@ class RecordLog final : public RecordSink {
   [[nodiscard]] Result<void> check_epoch(Epoch epoch) const;
   [[nodiscard]] Result<void> write(const Edit& edit);
   [[nodiscard]] Result<void> write(const EntryChange& entry);
-  [[nodiscard]] Result<RegistryEntries> pairs(std::string_view sql) const;
+  [[nodiscard]] Result<RegistryEntries> query_pairs(std::string_view sql) const;
   void shrink();
   [[nodiscard]] Result<void> execute(const std::string& sql);
-  [[nodiscard]] Result<std::int64_t> number(std::string_view sql) const;
+  [[nodiscard]] Result<std::int64_t> query_number(std::string_view sql) const;
   [[nodiscard]] Result<void> insert(std::span<const std::string> records);
   template <class Change>
-  [[nodiscard]] Result<void> change(Change&& change);
+  [[nodiscard]] Result<void> in_transaction(Change&& change);
   [[nodiscard]] std::string last_error() const;
 
   std::string path_;
   mutable std::mutex mutex_;
   sqlite3* database_;
-  mutable std::map<std::string, Kept, std::less<>> statements_;
+  mutable std::map<std::string, CachedStatement, std::less<>> statements_;
   RecordLogOptions options_;
   LogReserve reserve_;
   std::size_t kept_bytes_ = 0;  // The size of the records that the latest compaction kept.

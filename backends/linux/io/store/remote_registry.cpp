@@ -19,7 +19,7 @@ constexpr auto kStoreCallPause = std::chrono::milliseconds(50);
 constexpr int kRegistryReadsMax = 5;
 // The fixed cost of a part, expressed in bytes: loading one more part takes about as long as
 // loading this many more bytes.
-constexpr std::size_t kPartWeightBytes = 4U << 10U;
+constexpr std::size_t kPartCostBytes = 4U << 10U;
 
 // Returns the name of a part. The number is padded with zeros, so that the names sort in numerical
 // order.
@@ -40,9 +40,9 @@ RemoteRegistry::RemoteRegistry(std::shared_ptr<Coordinator> store, Options optio
     : store_(std::move(store)), options_(std::move(options)), writer_(new_secret()) {}
 
 template <class Call>
-auto RemoteRegistry::patiently(const Call& call) const -> decltype(call()) {
+auto RemoteRegistry::with_retries(const Call& call) const -> decltype(call()) {
   const auto end =
-      std::chrono::steady_clock::now() + std::chrono::nanoseconds(options_.patience.ns);
+      std::chrono::steady_clock::now() + std::chrono::nanoseconds(options_.retry_timeout.ns);
   while (!abandoned_) {
     auto result = call();
     if (result || std::chrono::steady_clock::now() >= end) return result;
@@ -52,7 +52,7 @@ auto RemoteRegistry::patiently(const Call& call) const -> decltype(call()) {
 }
 
 Result<void> RemoteRegistry::read_head() {
-  const auto stored = patiently([&] { return store_->head(); });
+  const auto stored = with_retries([&] { return store_->head(); });
   TRY(stored);
   version_ = stored->version;
   head_ = {};
@@ -66,7 +66,7 @@ Result<void> RemoteRegistry::read_head() {
 Result<RegistryContent> RemoteRegistry::load() {
   std::vector<std::string> names;
   for (std::uint64_t n = head_.first; n < head_.end; ++n) names.push_back(part_name(n));
-  const auto parts = patiently([&] { return store_->read(names); });
+  const auto parts = with_retries([&] { return store_->read(names); });
   TRY(parts);
   if (!*parts || continued_checksum(0, **parts) != head_.checksum) {
     return refuse(std::string("a part of the registry is ") + (*parts ? "damaged" : "missing") +
@@ -101,7 +101,7 @@ Result<void> RemoteRegistry::commit(RegistryHead next, Coordinator::Change chang
   change.head = {to_string(next), version_};
   change.election_entry = options_.election_entry;
   bool may_be_applied = false;
-  const auto known = patiently([&]() -> Result<Outcome> {
+  const auto known = with_retries([&]() -> Result<Outcome> {
     Outcome outcome = store_->commit(change);
     if (outcome.kind == Outcome::Kind::Unknown) {
       may_be_applied = true;
@@ -135,7 +135,7 @@ Result<void> RemoteRegistry::write(std::string_view bytes, RegistryHead next) {
 }
 
 Result<void> RemoteRegistry::remove_other_parts() {
-  auto names = patiently([&] { return store_->part_names(); });
+  auto names = with_retries([&] { return store_->part_names(); });
   TRY(names);
   std::erase_if(*names, [first = part_name(head_.first), end = part_name(head_.end)](
                             const std::string& name) { return first <= name && name < end; });
@@ -154,12 +154,12 @@ Result<void> RemoteRegistry::rewrite(const RegistryContent& content) {
                     .first = head_.end,
                     .end = head_.end}));
   bytes_ = bytes.size();
-  compacted_weight_ = weight();
+  compacted_cost_ = load_cost();
   return remove_other_parts();
 }
 
-std::size_t RemoteRegistry::weight() const {
-  return bytes_ + (head_.end - head_.first) * kPartWeightBytes;
+std::size_t RemoteRegistry::load_cost() const {
+  return bytes_ + (head_.end - head_.first) * kPartCostBytes;
 }
 
 // The content is loaded after the claim is committed. So a late write of the previous leader is
@@ -178,7 +178,7 @@ Result<RegistryContent> RemoteRegistry::claim(const Claimant& claimant) {
   TRY(content);
   TRY(remove_other_parts());
   content->records = compacted_registry(content->records, options_.limits);
-  compacted_weight_ = registry_bytes(*content).size();
+  compacted_cost_ = registry_bytes(*content).size();
   if (options_.convert && std::exchange(content->encoding, kEncoding) != kEncoding) {
     TRY(rewrite(*content));
   }
@@ -214,7 +214,7 @@ Result<void> RemoteRegistry::add(const std::string& bytes) {
   const std::lock_guard lock(mutex_);
   TRY(write(bytes, head_));
   bytes_ += bytes.size();
-  if (weight() < 2 * compacted_weight_ + options_.growth_bytes_min) return {};
+  if (load_cost() < 2 * compacted_cost_ + options_.growth_bytes_min) return {};
   auto content = load();
   if (!content) {
     writable_ = refuse(content.error().message);

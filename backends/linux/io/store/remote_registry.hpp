@@ -32,11 +32,11 @@ namespace meseta {
 class RemoteRegistry final : public RegistryStore {
  public:
   struct Options {
-    std::string place;  // The location of the registry, for use in messages.
+    std::string location;  // The location of the registry, for use in messages.
     // The token of the master's election entry. Empty for commands, which take no part in the
     // election.
     std::string election_entry;
-    Duration patience = seconds(10);  // How long a failed call to the store is retried.
+    Duration retry_timeout = seconds(10);  // How long a failed call to the store is retried.
     bool convert = false;  // If true, claim() converts records that have an earlier encoding.
     Registry::Options limits;
     // The registry is compacted when it reaches twice its size after the last compaction, plus this
@@ -59,11 +59,11 @@ class RemoteRegistry final : public RegistryStore {
   [[nodiscard]] Result<void> mark_moved(const std::string& to, Epoch epoch) override;
   [[nodiscard]] bool abandon() override { return abandoned_ = true; }
   [[nodiscard]] std::uint32_t encoding() const override { return encoding_; }
-  [[nodiscard]] const std::string& path() const override { return options_.place; }
+  [[nodiscard]] const std::string& path() const override { return options_.location; }
 
  private:
   template <class Call>
-  [[nodiscard]] auto patiently(const Call& call) const -> decltype(call());
+  [[nodiscard]] auto with_retries(const Call& call) const -> decltype(call());
   [[nodiscard]] Result<void> read_head();
   [[nodiscard]] Result<RegistryContent> load();
   [[nodiscard]] Result<void> commit(RegistryHead next, Coordinator::Change change = {});
@@ -71,7 +71,7 @@ class RemoteRegistry final : public RegistryStore {
   [[nodiscard]] Result<void> add(const std::string& bytes);
   [[nodiscard]] Result<void> rewrite(const RegistryContent& content);
   [[nodiscard]] Result<void> remove_other_parts();
-  [[nodiscard]] std::size_t weight() const;
+  [[nodiscard]] std::size_t load_cost() const;
 
   const std::shared_ptr<Coordinator> store_;
   const Options options_;
@@ -86,7 +86,7 @@ class RemoteRegistry final : public RegistryStore {
   std::uint64_t commits_ = 0;
   Result<void> writable_ = refuse("the registry is not claimed");
   std::atomic<std::size_t> bytes_ = 0;
-  std::size_t compacted_weight_ = 0;
+  std::size_t compacted_cost_ = 0;
 };
 
 }  // namespace meseta

@@ -36,7 +36,7 @@ void CallPacer::clear() {
   sent_ = 0;
 }
 
-void CallPacer::hear_error(std::string_view error) {
+void CallPacer::on_error(std::string_view error) {
   const auto capacity = api::exceeded_call_capacity(error);
   if (!capacity) return;
   const std::size_t half = *capacity / 2;

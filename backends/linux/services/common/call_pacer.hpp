@@ -39,7 +39,7 @@ class CallPacer {
   void clear();
   // Slows down the sending if this error from the master says that the rate limiter has dropped a
   // call.
-  void hear_error(std::string_view error);
+  void on_error(std::string_view error);
   // Returns the time to wait after each call. It is zero unless the master's queue is too small to
   // hold both a call and a mark.
   [[nodiscard]] Duration pause() const { return pause_; }

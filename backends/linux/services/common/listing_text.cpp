@@ -15,7 +15,7 @@ namespace {
 
 namespace mustache = kainjow::mustache;
 
-std::string harmless(std::string text) {
+std::string sanitized(std::string text) {
   const auto is_special = [](unsigned char c) {
     return std::isalnum(c) == 0 && c != '.' && c != '-' && c != ':';
   };
@@ -28,8 +28,8 @@ mustache::data listed_instance(const services::Address& instance) {
   data.set("task", instance.task);
   data.set("version", std::to_string(instance.version));
   data.set("index", std::to_string(instance.index));
-  data.set("hostname", harmless(instance.hostname));
-  data.set("address", harmless(instance.address));
+  data.set("hostname", sanitized(instance.hostname));
+  data.set("address", sanitized(instance.address));
   mustache::data named;
   for (std::size_t i = 0; i < instance.ports.size(); ++i) {
     const std::string number = std::to_string(instance.ports[i].host);

@@ -57,11 +57,11 @@ void ListingWriter::update(const services::State& state) {
 void ListingWriter::update(const std::vector<services::Listing>& listings,
                            const services::Addresses& addresses) {
   wanted_.clear();
-  unfilled_.clear();
+  template_error_.clear();
   for (services::Listing listing : listings) {
     auto text = filled_text(listing.file.text, addresses);
     if (!text) {
-      unfilled_ = listing.file.name + ": " + text.error().message;
+      template_error_ = listing.file.name + ": " + text.error().message;
       continue;
     }
     listing.file.text = *std::move(text);
@@ -74,7 +74,7 @@ void ListingWriter::update(const std::vector<services::Listing>& listings,
 }
 
 services::Publication ListingWriter::publication() const {
-  if (!unfilled_.empty()) return services::Publication::Failed;
+  if (!template_error_.empty()) return services::Publication::Failed;
   if (wanted_ == current_) return services::Publication::Current;
   return failures_.empty() ? services::Publication::Pending : services::Publication::Failed;
 }
@@ -82,8 +82,8 @@ services::Publication ListingWriter::publication() const {
 // Starts to write and reload the next file that is out of date. Files are taken round-robin, so
 // that a file that always fails does not block the others.
 void ListingWriter::write_next() {
-  problem_ =
-      failures_.empty() ? unfilled_ : failures_.begin()->first + ": " + failures_.begin()->second;
+  problem_ = failures_.empty() ? template_error_
+                               : failures_.begin()->first + ": " + failures_.begin()->second;
   auto next = wanted_.upper_bound(last_tried_);
   for (std::size_t left = wanted_.size(); left > 0 && !busy_; --left, ++next) {
     if (next == wanted_.end()) next = wanted_.begin();

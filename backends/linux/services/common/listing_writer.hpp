@@ -48,7 +48,7 @@ class ListingWriter {
   std::map<std::string, std::string> failures_;
   // The reason why a template could not be filled, or empty. The file of such a template is left
   // unchanged.
-  std::string unfilled_;
+  std::string template_error_;
   std::string last_tried_;
   bool busy_ = false;
   std::string problem_;

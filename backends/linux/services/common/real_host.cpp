@@ -66,7 +66,7 @@ void add_registry_logins(const services::Service& service, services::Payloads& a
 
 }  // namespace
 
-bool RealHost::hear(const MessageToFramework& message, services::ServicesPolicy& policy) {
+bool RealHost::on_message(const MessageToFramework& message, services::ServicesPolicy& policy) {
   if (auto failure = api::read_early_check(message.data.view())) {
     policy.note_early_check(message.executor, *std::move(failure));
     return true;

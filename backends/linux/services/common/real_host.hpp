@@ -24,7 +24,7 @@ class RealHost final : public services::Host {
     // The remaining fields implement the corresponding functions of services::Host, and may be
     // null. The scheduler of a state folder sets only `abilities` and `quota_limits`.
     services::AddressPool* address_pool = nullptr;
-    std::function<std::string(AgentId)> network_obstacle = {};
+    std::function<std::string(AgentId)> network_problem = {};
     std::function<bool(const services::NetworkEntry&)> is_routed = {};
     std::function<void(AgentId, const services::DataOrder&)> send_order = {};
     std::function<std::string(const std::string&, const std::string&,
@@ -40,8 +40,8 @@ class RealHost final : public services::Host {
 
   // Passes a MESSAGE event to the policy. Returns true if it was an early check or the answer to a
   // refill. The caller must then arrange for the policy's woken() to be called.
-  [[nodiscard]] static bool hear(const MessageToFramework& message,
-                                 services::ServicesPolicy& policy);
+  [[nodiscard]] static bool on_message(const MessageToFramework& message,
+                                       services::ServicesPolicy& policy);
 
   [[nodiscard]] Text payload(const services::Service& service, const services::TaskSpec& task,
                              const services::Instance& instance) override;
@@ -62,7 +62,7 @@ class RealHost final : public services::Host {
   }
   [[nodiscard]] services::AddressPool* address_pool() override { return options_.address_pool; }
   [[nodiscard]] std::string network_problem(AgentId agent) const override {
-    return options_.network_obstacle ? options_.network_obstacle(agent) : "is in no namespace";
+    return options_.network_problem ? options_.network_problem(agent) : "is in no namespace";
   }
   [[nodiscard]] bool is_routed(const services::NetworkEntry& entry) override {
     return !options_.is_routed || options_.is_routed(entry);

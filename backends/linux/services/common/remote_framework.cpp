@@ -26,7 +26,9 @@ RemoteFramework::RemoteFramework(Reactor& reactor, Open open)
     : reactor_(reactor), own_ports_(std::make_unique<Ports>(reactor)), ports_(*own_ports_) {
   connect_ = [this, open = std::move(open)](std::string call, MasterLink::Listener listener,
                                             Duration pause) {
-    const auto ask = [open, lost = lost_](const auto& request) { return open(request, lost); };
+    const auto ask = [open, lost = subscriptions_lost_](const auto& request) {
+      return open(request, lost);
+    };
     return std::make_unique<MasterStream>(
         reactor_, std::move(call),
         MasterStream::Callbacks{ask, std::move(listener.received), std::move(listener.ended)},
@@ -40,7 +42,7 @@ RemoteFramework::RemoteFramework(Reactor& reactor, Ports& ports, Connect connect
 template <EventType T>
 void RemoteFramework::post(T report) {
   reactor_.loop().post(node_, std::move(report), reactor_.clock().now());
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 RemoteFramework::Ports::Ports(Reactor& reactor) {
@@ -126,7 +128,7 @@ void RemoteFramework::reconcile(Reconcile call) {
 void RemoteFramework::tear_down() {
   if (!subscribed() || !subscription_ || std::exchange(tearing_down_, true)) return;
   unsent_.add(codec_.write(reactor_.loop().dispatcher().bodies().make(Teardown{})));
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 bool RemoteFramework::torn_down() const {
@@ -149,10 +151,11 @@ void RemoteFramework::send(SessionId session, const Body& message) {
     is_repeated ? unsent_.add_once(std::move(call)) : unsent_.add(std::move(call));
   } else if (!subscription_) {
     // Connect only once, although the Driver repeats Subscribe while the master is slow.
-    subscription_ = connect_(codec_.write(message),
-                             {.received = [this](const std::string& record) { receive(record); },
-                              .ended = [this](const std::string& why) { lose(why); }},
-                             unsent_.pause());
+    subscription_ =
+        connect_(codec_.write(message),
+                 {.received = [this](const std::string& record) { receive(record); },
+                  .ended = [this](const std::string& why) { on_subscription_lost(why); }},
+                 unsent_.pause());
   }
 }
 
@@ -166,7 +169,7 @@ void RemoteFramework::close(SessionId session) {
 
 void RemoteFramework::receive(const std::string& record) {
   auto message = codec_.read(record);
-  if (!message) return lose("invalid event: " + message.error().message);
+  if (!message) return on_subscription_lost("invalid event: " + message.error().message);
   if (std::holds_alternative<Subscribed>(*message)) {
     problem_.clear();
     preemption_ = subscription_->preemption();
@@ -174,14 +177,15 @@ void RemoteFramework::receive(const std::string& record) {
   }
   if (const auto* const error = std::get_if<FrameworkError>(&*message)) {
     problem_ = error->message.str();
-    unsent_.hear_error(problem_);
+    unsent_.on_error(problem_);
   }
-  if (const auto* const told = std::get_if<MessageToFramework>(&*message); told != nullptr && hear_)
-    return hear_(*told);
+  if (const auto* const framework_message = std::get_if<MessageToFramework>(&*message);
+      framework_message != nullptr && listener_)
+    return listener_(*framework_message);
   if (api::FrameworkCodec::answers_marker(*message)) {
     unsent_.mark_answered();
     active_ = true;
-    return reactor_.turn();
+    return reactor_.schedule_turn();
   }
   Loop& loop = reactor_.loop();
   std::visit(
@@ -189,18 +193,18 @@ void RemoteFramework::receive(const std::string& record) {
         if constexpr (EventType<T>) {
           loop.deliver(node_, session_, loop.dispatcher().bodies().make(std::move(content)),
                        reactor_.clock().now());
-          reactor_.turn();
+          reactor_.schedule_turn();
         }
       },
       *message);
 }
 
-void RemoteFramework::lose(const std::string& why) {
+void RemoteFramework::on_subscription_lost(const std::string& why) {
   if (!subscription_) return;
   ended_after_teardown_ = torn_down();
   subscription_.reset();
   unsent_.clear();
-  ++lost_;
+  ++subscriptions_lost_;
   // Report the closed session later, so that the Driver first handles the events that came before.
   // If one of them is a refusal, keep its message, which says more than the disconnection.
   reactor_.after({},

@@ -77,7 +77,9 @@ class RemoteFramework final : private Component {
   // These two functions send and receive framework messages, which the Driver does not handle. A
   // message that is sent without a subscription is lost.
   void send_message(MessageToExecutor message);
-  void on_message(std::function<void(const MessageToFramework&)> hear) { hear_ = std::move(hear); }
+  void on_message(std::function<void(const MessageToFramework&)> listener) {
+    listener_ = std::move(listener);
+  }
   // Asks the master to remove the framework. The TEARDOWN call is sent at most once per
   // subscription.
   void tear_down();
@@ -108,7 +110,7 @@ class RemoteFramework final : private Component {
   void send(SessionId session, const Body& message);
   void close(SessionId session);
   void receive(const std::string& record);
-  void lose(const std::string& why);
+  void on_subscription_lost(const std::string& why);
   template <EventType T>
   void post(T report);
 
@@ -116,9 +118,9 @@ class RemoteFramework final : private Component {
   std::unique_ptr<Ports> own_ports_;
   Ports& ports_;
   Connect connect_;
-  std::size_t lost_ = 0;
+  std::size_t subscriptions_lost_ = 0;
   Duration failover_timeout_;
-  std::function<void(const MessageToFramework&)> hear_;
+  std::function<void(const MessageToFramework&)> listener_;
   SchedulerPolicy* policy_ = nullptr;
   std::optional<Driver> driver_;
   NodeId node_;

@@ -223,7 +223,7 @@ StackSources sources_among(const SourceTexts& texts, const std::string& folder) 
   return {.text_of = text_of, .folder = folder, .has_file = has_file, .files_in = files_in};
 }
 
-Result<void> complete_services(services::Stack& stack, const StackSources& sources) {
+Result<void> load_service_sources(services::Stack& stack, const StackSources& sources) {
   if (sources.folder.size() > PATH_MAX) return refuse("the path of the folder is too long");
   SourceReader reader(sources);
   for (services::ServiceSpec& service : stack.services) {
@@ -233,7 +233,7 @@ Result<void> complete_services(services::Stack& stack, const StackSources& sourc
   return {};
 }
 
-Result<void> complete_listings(services::Stack& stack, const std::string& file) {
+Result<void> load_listing_templates(services::Stack& stack, const std::string& file) {
   if (!stack.listings) return {};
   const std::string folder = std::filesystem::path(file).parent_path();
   SourceTexts texts;

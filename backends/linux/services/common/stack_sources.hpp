@@ -47,9 +47,10 @@ struct StackSources {
 // Reads the source files of the services and jobs into `stack`, and sets NamedText::secret and
 // Template::services. Listings are not changed. An error message begins with the name of the
 // service.
-[[nodiscard]] Result<void> complete_services(services::Stack& stack, const StackSources& sources);
+[[nodiscard]] Result<void> load_service_sources(services::Stack& stack,
+                                                const StackSources& sources);
 
 // Reads the templates of the listings from the disk. `file` is the services file's absolute path.
-[[nodiscard]] Result<void> complete_listings(services::Stack& stack, const std::string& file);
+[[nodiscard]] Result<void> load_listing_templates(services::Stack& stack, const std::string& file);
 
 }  // namespace meseta

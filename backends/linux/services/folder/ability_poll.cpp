@@ -17,7 +17,7 @@ constexpr std::size_t kAbilityPageBytesMax = 64U << 20U;
 
 }  // namespace
 
-void AbilityPoll::follow(const std::string& leader) {
+void AbilityPoll::set_leader(const std::string& leader) {
   const std::scoped_lock lock(mutex_);
   leader_ = leader;
   // Poll at once, because the first launches wait for the answer.
@@ -30,9 +30,10 @@ void AbilityPoll::poll() {
     const std::scoped_lock lock(mutex_);
     leader = leader_;
   }
-  if (is_asking_ || leader.empty() || (leader == asked_ && reactor_.clock().now() < next_)) return;
-  is_asking_ = true;
-  asked_ = leader;
+  if (is_polling_ || leader.empty() || (leader == polled_ && reactor_.clock().now() < next_))
+    return;
+  is_polling_ = true;
+  polled_ = leader;
   async_get(reactor_,
             {.address = leader,
              .target = "/abilities?revision=" + percent_encoded(revision_),
@@ -45,7 +46,7 @@ void AbilityPoll::poll() {
 // Handles the master's answer. If the request has failed, the known abilities are discarded,
 // because an outdated list would keep instances away from every agent that joins later.
 void AbilityPoll::read(const ErrorOr<HttpResponse>& answer) {
-  is_asking_ = false;
+  is_polling_ = false;
   const bool is_refused = answer && answer->status >= 400 && answer->status < 500;
   next_ = reactor_.clock().now() + (is_refused ? kRefusedPollPause : kAbilityPollPause);
   simdjson::dom::parser parser;

@@ -28,7 +28,7 @@ class AbilityPoll {
 
   // Sets the master that has accepted the subscription, and polls that master at once. Any thread
   // may call this.
-  void follow(const std::string& leader);
+  void set_leader(const std::string& leader);
   // Sends the next request to the master, if one is due.
   void poll();
 
@@ -48,8 +48,8 @@ class AbilityPoll {
   std::function<void(bool)> changed_;
   std::mutex mutex_;
   std::string leader_;  // Guarded by mutex_.
-  std::string asked_;   // The address of the master that was polled last.
-  bool is_asking_ = false;
+  std::string polled_;  // The address of the master that was polled last.
+  bool is_polling_ = false;
   Time next_;
   std::string revision_;
   std::optional<services::ClusterAbilities> abilities_{{.is_awaited = true}};

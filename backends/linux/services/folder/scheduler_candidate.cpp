@@ -44,7 +44,7 @@ void SchedulerCandidate::probe(Time now) {
   std::thread(std::move(ask)).detach();
 }
 
-void SchedulerCandidate::review(bool leads) {
+void SchedulerCandidate::update(bool leads) {
   const Time now = lease_clock();
   const std::vector<CandidateReport> others = election_.others();
   if (!others.empty()) probe(now);
@@ -56,11 +56,11 @@ void SchedulerCandidate::review(bool leads) {
   const bool outdone = !reaches && std::any_of(others.begin(), others.end(), [](const auto& other) {
     return other.current && !other.leads && other.probing_agents > 0;
   });
-  outdone_since_ = outdone ? std::optional(outdone_since_.value_or(now)) : std::nullopt;
+  other_reaches_since_ = outdone ? std::optional(other_reaches_since_.value_or(now)) : std::nullopt;
 }
 
 bool SchedulerCandidate::must_hand_over() const {
-  return outdone_since_ && lease_clock() - *outdone_since_ >= lease_;
+  return other_reaches_since_ && lease_clock() - *other_reaches_since_ >= lease_;
 }
 
 }  // namespace meseta

@@ -24,8 +24,8 @@ class SchedulerCandidate {
 
   // Probes the leading master if that is due, and publishes this scheduler's report. Call it
   // several times a second.
-  void review(bool leads);
-  [[nodiscard]] bool defers() const { return outdone_since_.has_value(); }
+  void update(bool leads);
+  [[nodiscard]] bool defers() const { return other_reaches_since_.has_value(); }
   // Returns true if, for a whole lease period, another scheduler has reached the leading master and
   // this scheduler has not. The wait is needed because a master that recovers answers one scheduler
   // before the others.
@@ -41,7 +41,7 @@ class SchedulerCandidate {
   std::future<bool> probe_;
   Time next_probe_at_;
   Time reaches_until_;
-  std::optional<Time> outdone_since_;
+  std::optional<Time> other_reaches_since_;
 };
 
 }  // namespace meseta

@@ -33,8 +33,8 @@ RemoteFramework::Open at_found_leader(const std::shared_ptr<MasterFinder>& maste
     const auto leader = masters->leader(masters->options().timeout);
     if (!leader) return refuse(leader.error().message);
     const HttpClient master = masters->leader_client(*leader);
-    auto events = master.listen(call);
-    if (events) abilities.follow(*leader);
+    auto events = master.subscribe(call);
+    if (events) abilities.set_leader(*leader);
     if (events) return MasterStream::Opened{*std::move(events), master};
     masters->put_last(*leader);
     const std::string& why = events.error().message;
@@ -51,11 +51,11 @@ ServicesScheduler::ServicesScheduler(StateFolder folder, Options options)
                  [this](bool only_quotas) {
                    if (!tenure_ || !tenure_->policy->on_cluster_changed(only_quotas)) return;
                    framework_.wake();
-                   reactor_.turn();
+                   reactor_.schedule_turn();
                  }),
       framework_(reactor_, at_found_leader(options_.masters, abilities_)) {
   framework_.on_message([this](const MessageToFramework& message) {
-    if (tenure_ && RealHost::hear(message, *tenure_->policy)) framework_.wake();
+    if (tenure_ && RealHost::on_message(message, *tenure_->policy)) framework_.wake();
   });
 }
 
@@ -91,11 +91,11 @@ void ServicesScheduler::end(Result<void> result) {
 Result<Election::Tenure> ServicesScheduler::lead() {
   auto stored = folder_.load();
   TRY(stored);
-  folder_.forget();
+  folder_.clear_cache();
   tenure_ = std::make_unique<Tenure>();
   tenure_->listings = std::make_unique<ListingWriter>(reactor_, [this] {
     framework_.wake();
-    reactor_.turn();
+    reactor_.schedule_turn();
   });
   // Ignore an earlier removal of the framework: a user who starts a scheduler after an operator's
   // teardown wants the services to run.
@@ -106,9 +106,9 @@ Result<Election::Tenure> ServicesScheduler::lead() {
        .earlier_removal_holds = false},
       std::move(stored->framework.id), std::move(stored->framework.roles));
   tenure_->answers = std::move(stored->answers);
-  adopt(std::move(stored->state));
+  start_policy(std::move(stored->state));
   log_.write(LogLevel::Info, "scheduler_leads",
-             {{"folder", folder_.path()}, {"master", options_.masters->shown()}});
+             {{"folder", folder_.path()}, {"master", options_.masters->display_text()}});
   return Election::Tenure::Lease;
 }
 
@@ -118,7 +118,7 @@ void ServicesScheduler::resign() {
   tenure_.reset();
 }
 
-void ServicesScheduler::adopt(services::State state) {
+void ServicesScheduler::start_policy(services::State state) {
   framework_.stop();
   tenure_->subscription.note_stopped();
   RealHost::Options host{
@@ -135,7 +135,7 @@ void ServicesScheduler::adopt(services::State state) {
 
 void ServicesScheduler::poll() {
   reactor_.after(kRequestPoll, [this] { poll(); });
-  candidate_->review(tenure_ != nullptr);
+  candidate_->update(tenure_ != nullptr);
   if (!tenure_) return;
   if (!election_->has_valid_lease()) return election_->resign();
   if (candidate_->must_hand_over()) {
@@ -145,7 +145,7 @@ void ServicesScheduler::poll() {
   if (++polls_ % kPollsPerClockCheck == 0) framework_.wake();
   if (framework_.subscribed()) abilities_.poll();
   if (!framework_.tearing_down()) answer_requests();
-  follow_services();
+  update_subscription();
 }
 
 // Applies the pending requests. A request is removed only after its answer has been stored, so each
@@ -170,18 +170,18 @@ void ServicesScheduler::answer_requests() {
   for (const std::string& id : ids) folder_.remove_request(id);
   tenure_->subscription.note_change();
   framework_.wake();
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 // Subscribes or resubscribes when the services require it, and removes the framework when no
 // service is left.
-void ServicesScheduler::follow_services() {
+void ServicesScheduler::update_subscription() {
   if (framework_.torn_down()) forget_framework();
-  if (framework_.refused()) follow_refusal();
+  if (framework_.refused()) handle_refusal();
   services::FrameworkSubscription& subscription = tenure_->subscription;
   const services::State& state = tenure_->policy->state();
   const bool has_services = !state.services.empty();
-  if (!has_services && subscription.id().empty()) return idle();
+  if (!has_services && subscription.id().empty()) return handle_idle();
   if (subscription.should_subscribe(state, reactor_.clock().now())) {
     framework_.start(*tenure_->policy, subscription.info(), subscription.id());
   }
@@ -190,11 +190,11 @@ void ServicesScheduler::follow_services() {
 
 // Called while there are no services and no framework. Clears the listings, and then ends the
 // process unless it is a standby or a new request has arrived.
-void ServicesScheduler::idle() {
+void ServicesScheduler::handle_idle() {
   if (tenure_->subscription.info()) forget_framework();
   after_turn();
   if (!tenure_ || tenure_->listings->publication() == services::Publication::Pending) return;
-  if (!tenure_->policy->state().listings.empty()) return adopt({});
+  if (!tenure_->policy->state().listings.empty()) return start_policy({});
   if (options_.standby) return;
   // Leave the folder first, and then check for requests. `meseta up` first writes its request and
   // then looks for a scheduler, so at least one of the two processes notices the other.
@@ -203,7 +203,7 @@ void ServicesScheduler::idle() {
   membership_ = folder_.join().value_or(Descriptor());
 }
 
-void ServicesScheduler::follow_refusal() {
+void ServicesScheduler::handle_refusal() {
   using Refused = services::FrameworkSubscription::Refused;
   services::FrameworkSubscription& subscription = tenure_->subscription;
   const Refused refused = subscription.note_refusal(framework_.refusal(), reactor_.clock().now());
@@ -216,7 +216,7 @@ void ServicesScheduler::follow_refusal() {
   if (!tenure_->policy->state().services.empty()) {
     log_.write(LogLevel::Warning, "services_removed", {{"framework", subscription.id()}});
   }
-  adopt(subscription.after_removal(tenure_->policy->state()));
+  start_policy(subscription.after_removal(tenure_->policy->state()));
 }
 
 void ServicesScheduler::forget_framework() {
@@ -236,7 +236,7 @@ void ServicesScheduler::after_turn() {
 
 FrameworkRegistration ServicesScheduler::registration() const {
   return {.name = options_.name,
-          .masters = options_.masters->shown(),
+          .masters = options_.masters->display_text(),
           .id = tenure_->subscription.id(),
           .roles = tenure_->subscription.accepted_roles()};
 }
@@ -249,8 +249,8 @@ Result<void> ServicesScheduler::report() {
   const services::State& state = tenure_->policy->state();
   ServicesReport report{
       .framework = registration(),
-      .listed = tenure_->listings->publication() == services::Publication::Current,
-      .ends = state.services.empty() && !options_.standby,
+      .listings_current = tenure_->listings->publication() == services::Publication::Current,
+      .exiting = state.services.empty() && !options_.standby,
       .answers = tenure_->answers};
   if (std::string problem = tenure_->subscription.roles_problem(); !problem.empty()) {
     report.problems.push_back(std::move(problem));

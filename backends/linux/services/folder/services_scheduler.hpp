@@ -57,12 +57,12 @@ class ServicesScheduler {
 
   [[nodiscard]] Result<Election::Tenure> lead();
   void resign();
-  void adopt(services::State state);
+  void start_policy(services::State state);
   void poll();
   void answer_requests();
-  void follow_services();
-  void idle();
-  void follow_refusal();
+  void update_subscription();
+  void handle_idle();
+  void handle_refusal();
   void forget_framework();
   void after_turn();
   [[nodiscard]] FrameworkRegistration registration() const;

@@ -56,7 +56,7 @@ ServicesFormat format_of_state(const std::string& folder) {
 }
 
 template <class... Values>
-std::string sealed(const ServicesFormat& format, const Values&... values) {
+std::string encode_file(const ServicesFormat& format, const Values&... values) {
   std::string bytes;
   Encoder encoder(bytes, format.encoding);
   (encoder.encode(values), ...);
@@ -66,7 +66,7 @@ std::string sealed(const ServicesFormat& format, const Values&... values) {
 // Reads the file at `path` and decodes it into `values`. If the file does not exist, returns
 // success and leaves the values unchanged.
 template <class... Values>
-Result<void> unseal(const std::string& path, Values&... values) {
+Result<void> decode_file(const std::string& path, Values&... values) {
   const std::optional<std::string> text = read_file(path);
   if (!text) return errno == ENOENT ? Result<void>() : refuse(path + ": " + strerror(errno));
   std::string_view rest = *text;
@@ -141,19 +141,19 @@ ConditionsFile conditions_file_of(const ServicesReport& report) {
 
 void add_conditions(const std::string& folder, ServicesReport& report) {
   ConditionsFile file;
-  if (!unseal(folder + "/conditions", file)) file = {};
+  if (!decode_file(folder + "/conditions", file)) file = {};
   for (services::ServiceStatus& one : report.services) {
-    const auto its =
+    const auto entry =
         std::ranges::lower_bound(file.of_services, one.name, {}, &ConditionsFile::OfService::name);
     const bool is_current =
-        its != file.of_services.end() && its->name == one.name && its->detail == one.detail;
+        entry != file.of_services.end() && entry->name == one.name && entry->detail == one.detail;
     one.conditions =
-        is_current ? std::move(its->conditions) : services::conditions_in_detail(one.detail);
+        is_current ? std::move(entry->conditions) : services::conditions_in_detail(one.detail);
   }
   for (ChangeAnswer& one : report.answers) {
-    const auto its =
+    const auto entry =
         std::ranges::find(file.of_requests, one.request, &ConditionsFile::OfRequest::request);
-    if (its != file.of_requests.end()) one.effects = std::move(its->effects);
+    if (entry != file.of_requests.end()) one.effects = std::move(entry->effects);
   }
 }
 
@@ -162,10 +162,10 @@ void add_conditions(const std::string& folder, ServicesReport& report) {
 template <class Service>
 void add_journals(const std::string& folder, std::vector<Service>& all) {
   std::vector<NamedJournal> journals;
-  if (!unseal(folder + "/journal", journals)) return;
+  if (!decode_file(folder + "/journal", journals)) return;
   for (NamedJournal& one : journals) {
-    const auto its = std::ranges::lower_bound(all, one.service, {}, &Service::name);
-    if (its != all.end() && its->name == one.service) its->journal = std::move(one.journal);
+    const auto found = std::ranges::lower_bound(all, one.service, {}, &Service::name);
+    if (found != all.end() && found->name == one.service) found->journal = std::move(one.journal);
   }
 }
 
@@ -241,7 +241,7 @@ bool StateFolder::has_older_scheduler() const {
 
 Result<StoredServices> StateFolder::load() const {
   StoredServices stored;
-  TRY(unseal(path_ + "/state", stored.framework, stored.answers, stored.state));
+  TRY(decode_file(path_ + "/state", stored.framework, stored.answers, stored.state));
   add_journals(path_, stored.state.services);
   for (services::Service& one : stored.state.services) {
     std::erase_if(one.journal.events, [](const auto& event) { return event.kind == "missed"; });
@@ -254,7 +254,7 @@ Result<ServicesReport> StateFolder::report() const {
   const std::string status = path_ + "/status";
   const bool is_whole = format_of_state(path_).encoding >= kServicesFormat3.encoding &&
                         access(status.c_str(), F_OK) == 0;
-  TRY(unseal(is_whole ? status : path_ + "/report", report));
+  TRY(decode_file(is_whole ? status : path_ + "/report", report));
   add_journals(path_, report.services);
   add_conditions(path_, report);
   return report;
@@ -263,7 +263,7 @@ Result<ServicesReport> StateFolder::report() const {
 Result<void> StateFolder::store(const FrameworkRegistration& framework,
                                 const std::vector<ChangeAnswer>& answers,
                                 const services::State& state) {
-  std::string bytes = sealed(kServicesFormat4, framework, answers, state);
+  std::string bytes = encode_file(kServicesFormat4, framework, answers, state);
   if (bytes == stored_) return {};
   if (auto written = write_named(path_ + "/state", bytes); !written) {
     std::error_code ignored;
@@ -280,11 +280,11 @@ Result<void> StateFolder::publish(const ServicesReport& report) {
   journals.reserve(report.services.size());
   for (const services::ServiceStatus& one : report.services)
     journals.push_back({one.name, one.journal});
-  if (std::string text = sealed(kJournalFormat, journals); text != journals_) {
+  if (std::string text = encode_file(kJournalFormat, journals); text != journals_) {
     TRY(replace_report(path_ + "/journal", text));
     journals_ = std::move(text);
   }
-  if (std::string text = sealed(kServicesFormat4, conditions_file_of(report));
+  if (std::string text = encode_file(kServicesFormat4, conditions_file_of(report));
       text != conditions_) {
     TRY(replace_report(path_ + "/conditions", text));
     conditions_ = std::move(text);
@@ -292,15 +292,15 @@ Result<void> StateFolder::publish(const ServicesReport& report) {
   // Use format 3, which the commands of 0.2.0 can read, unless a service uses a key of a later
   // release.
   const bool is_later = services::oldest_encoding_of(report) > kServicesFormat3.encoding;
-  std::string bytes = sealed(is_later ? kServicesFormat4 : kServicesFormat3, report);
+  std::string bytes = encode_file(is_later ? kServicesFormat4 : kServicesFormat3, report);
   if (bytes == published_) return {};
-  TRY(replace_report(path_ + "/report", sealed(kServicesFormat1, report)));
+  TRY(replace_report(path_ + "/report", encode_file(kServicesFormat1, report)));
   TRY(replace_report(path_ + "/status", bytes));
   published_ = std::move(bytes);
   return {};
 }
 
-void StateFolder::forget() {
+void StateFolder::clear_cache() {
   stored_.clear();
   published_.clear();
   journals_.clear();
@@ -316,7 +316,7 @@ Result<std::string> StateFolder::submit(const ChangeRequest& request) const {
     return refuse("the scheduler in " + path_ + " is too old for " + feature +
                   "; restart it with this version of meseta, which does not restart any instance");
   }
-  TRY(write_named(path_ + "/requests/" + id, sealed(format, request)));
+  TRY(write_named(path_ + "/requests/" + id, encode_file(format, request)));
   return id;
 }
 
@@ -335,7 +335,7 @@ std::vector<std::string> StateFolder::requests() const {
 Result<ChangeRequest> StateFolder::request(const std::string& id) const {
   // If the request was withdrawn, its file is missing and this empty request changes nothing.
   ChangeRequest request;
-  TRY(unseal(path_ + "/requests/" + id, request));
+  TRY(decode_file(path_ + "/requests/" + id, request));
   return request;
 }
 

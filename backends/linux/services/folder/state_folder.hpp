@@ -55,16 +55,16 @@ struct FrameworkRegistration {
 
 struct ServicesReport {
   FrameworkRegistration framework;
-  bool listed = true;  // True if all listings are up to date.
-  bool ends = false;   // True if the scheduler has nothing left to run, and is about to exit.
+  bool listings_current = true;  // True if all listings are up to date.
+  bool exiting = false;  // True if the scheduler has nothing left to run, and is about to exit.
   std::vector<std::string> problems;
   std::vector<ChangeAnswer> answers;  // The answers to the most recent requests.
   std::vector<services::ServiceStatus> services;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
-    services::visit_all(v, self.framework, self.listed, self.ends, self.problems, self.answers,
-                        self.services);
+    services::visit_all(v, self.framework, self.listings_current, self.exiting, self.problems,
+                        self.answers, self.services);
   }
 };
 
@@ -106,12 +106,12 @@ class StateFolder {
   [[nodiscard]] Result<StoredServices> load() const;
   [[nodiscard]] Result<ServicesReport> report() const;
   // store() writes the state, and publish() writes the report. Each skips the write if the contents
-  // have not changed since its last write, unless forget() was called in between.
+  // have not changed since its last write, unless clear_cache() was called in between.
   [[nodiscard]] Result<void> store(const FrameworkRegistration& framework,
                                    const std::vector<ChangeAnswer>& answers,
                                    const services::State& state);
   [[nodiscard]] Result<void> publish(const ServicesReport& report);
-  void forget();
+  void clear_cache();
 
   // Writes a request for the scheduler, and returns the id of the request. Returns an error if the
   // running scheduler is too old for a feature that the request uses.

@@ -178,10 +178,10 @@ HttpResponse AgentReports::conditions_page(const std::string& address) const {
       continue;
     for (const services::ConditionStatus& one : conditions_from(list)) {
       if (shared.size() == kAgentConditionsMax && !shared.contains({one.kind, one.what})) continue;
-      SharedCondition& its =
+      SharedCondition& entry =
           shared.try_emplace({one.kind, one.what}, SharedCondition{one, {}, 0}).first->second;
-      its.condition.since = std::min(its.condition.since, one.since);
-      if (++its.agents <= kNamedAgentsMax) its.hostnames.push_back(agent.info->hostname.str());
+      entry.condition.since = std::min(entry.condition.since, one.since);
+      if (++entry.agents <= kNamedAgentsMax) entry.hostnames.push_back(agent.info->hostname.str());
     }
   }
   std::string body;

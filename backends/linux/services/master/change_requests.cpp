@@ -17,7 +17,7 @@
 
 namespace meseta {
 
-struct ChangeRequests::Work : Asked {
+struct ChangeRequests::Work : Request {
   Result<ServicesRequest> request;
   NamespaceCopy copy;
   HttpResponse answer;
@@ -55,7 +55,7 @@ HttpResponse refusal_of_change(const std::string& space, const ChangeOutcome& ou
       return refused(400, outcome.text);
     case ChangeOutcome::Kind::Unknown:
       return unknown_namespace(space);
-    case ChangeOutcome::Kind::Taken:
+    case ChangeOutcome::Kind::NameTaken:
       return refused(409, outcome.text);
     case ChangeOutcome::Kind::Stale:
       return namespaces_unavailable("the namespace has just changed; repeat the request");
@@ -151,7 +151,7 @@ std::optional<HttpResponse> refusal_of_plan(const services::Change& change, serv
 
 }  // namespace
 
-void ChangeRequests::add(Asked asked, const std::shared_ptr<HttpExchange>& exchange) {
+void ChangeRequests::add(Request asked, const std::shared_ptr<HttpExchange>& exchange) {
   if (count_ == kWaitingChangesMax || bytes_ + asked.body.size() > kWaitingChangeBytesMax) {
     return exchange->answer(
         namespaces_unavailable("too many changes are waiting; try again later"));
@@ -199,7 +199,7 @@ void ChangeRequests::change(const Job& job) {
   if (is_up && !copy.exists && user.empty()) {
     return finish(job, refused(400, "user: expected the user that the new namespace runs as"));
   }
-  access.leave_out_ungranted(request.change.stack);
+  access.drop_denied_sysctls(request.change.stack);
   if (const auto allowed = access.check(request.change, copy.state); !allowed) {
     return finish(job, refused(403, allowed.error().message));
   }
@@ -225,11 +225,11 @@ void ChangeRequests::change(const Job& job) {
        .check_only = request.dry_run,
        .change = request.change,
        .facts = request.facts,
-       .outsiders = copy.exists ? std::set<std::string>() : caller.outsiders(job->space)},
-      [this, job](const ChangeOutcome& outcome) { changed(job, outcome); });
+       .excluded_teams = copy.exists ? std::set<std::string>() : caller.excluded_teams(job->space)},
+      [this, job](const ChangeOutcome& outcome) { on_outcome(job, outcome); });
 }
 
-void ChangeRequests::changed(const Job& job, const ChangeOutcome& outcome) {
+void ChangeRequests::on_outcome(const Job& job, const ChangeOutcome& outcome) {
   if (outcome.kind != ChangeOutcome::Kind::Done) {
     return finish(job, refusal_of_change(job->space, outcome));
   }
@@ -262,7 +262,7 @@ void ChangeRequests::hand_over(const Job& job) {
     if (view->framework_id != handed.framework_id) continue;
     // Do not report success, because the client would then delete what may be the only copy of the
     // state.
-    if (!view->whole)
+    if (!view->intact)
       return finish(job,
                     namespaces_unavailable(
                         "the state of this framework's namespace is incomplete; see `meseta ps`"));
@@ -297,7 +297,7 @@ void ChangeRequests::hand_over(const Job& job) {
                    .user = info.user.str(),
                    .check_only = job->request->dry_run,
                    .adoption = std::move(handed),
-                   .outsiders = caller.outsiders(job->space)},
+                   .excluded_teams = caller.excluded_teams(job->space)},
                   [this, job](const ChangeOutcome& outcome) {
                     finish(job, outcome.kind == ChangeOutcome::Kind::Done
                                     ? handover_answer(job->request->dry_run ? "" : job->space)

@@ -25,7 +25,7 @@ class Master;
 
 class ChangeRequests {
  public:
-  struct Asked {
+  struct Request {
     ServicesCaller caller;
     std::string space;
     std::string verb;
@@ -39,7 +39,7 @@ class ChangeRequests {
         master_(master),
         key_agreement_(std::move(key_agreement)) {}
 
-  void add(Asked asked, const std::shared_ptr<HttpExchange>& exchange);
+  void add(Request asked, const std::shared_ptr<HttpExchange>& exchange);
 
  private:
   struct Work;
@@ -49,7 +49,7 @@ class ChangeRequests {
   void begin(const Job& job);
   void copy(const Job& job);
   void change(const Job& job);
-  void changed(const Job& job, const ChangeOutcome& outcome);
+  void on_outcome(const Job& job, const ChangeOutcome& outcome);
   void hand_over(const Job& job);
   void finish(const Job& job, HttpResponse answer);
   void in_background(Step work, Step done);

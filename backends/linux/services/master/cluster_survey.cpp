@@ -17,7 +17,7 @@ namespace {
 
 // Returns the framework in `slot`, or null if there is none, if it is not stored yet, or if it is
 // being removed.
-const FrameworkRecord* lasting_framework(const Master& master, Slot slot) {
+const FrameworkRecord* stored_framework(const Master& master, Slot slot) {
   if (slot == kNoSlot) return nullptr;
   const FrameworkRecord& record = master.frameworks()[slot];
   return record.info && record.state != FrameworkState::Removing ? &record : nullptr;
@@ -34,7 +34,7 @@ SeenFramework seen_framework(const FrameworkRecord& record) {
 }
 
 // Returns the name of the framework that created a volume, such as `shop` for the id `shop.db.0`.
-std::string maker_of_volume(std::string_view id) {
+std::string creator_of_volume(std::string_view id) {
   id = id.substr(0, id.rfind('.'));
   return std::string(id.substr(0, id.rfind('.')));
 }
@@ -61,7 +61,7 @@ std::vector<SeenVolume> ClusterSurvey::volumes() const {
       if (!disk.persistent_volume() || services::volume_mark(disk).empty()) return;
       const std::string id = disk.disk->persistence_id.str();
       all.push_back({.mark = std::string(services::volume_mark(disk)),
-                     .name = maker_of_volume(id),
+                     .name = creator_of_volume(id),
                      .principal = disk.reservations->back().principal.str(),
                      .shown = {id, agent.info->hostname.str()},
                      .role = disk.reservations->back().role.str(),
@@ -79,7 +79,7 @@ std::vector<SeenVolume> ClusterSurvey::volumes() const {
   return all;
 }
 
-bool ClusterSurvey::finds_remains() {
+bool ClusterSurvey::may_have_leftovers() {
   const std::uint64_t joins =
       master_.stats().agents_registered + master_.stats().agents_reregistered;
   if (std::exchange(joins_, joins) == joins) return false;
@@ -91,16 +91,16 @@ bool ClusterSurvey::finds_remains() {
   return !volumes().empty();
 }
 
-void ClusterSurvey::add_tasks(const AgentRecord& agent, ClusterNews& news) const {
+void ClusterSurvey::add_tasks(const AgentRecord& agent, ClusterUpdate& update) const {
   master_.task_table().for_each(agent.tasks, [&](Slot slot) {
     const TaskRecord& task = master_.task_table()[slot];
     const FrameworkRecord& owner = master_.frameworks()[task.framework];
     if (is_namespace(owner.info))
-      news.tasks[known_as(owner.id, owner.info)].push_back(task.info->name.str());
+      update.tasks[known_as(owner.id, owner.info)].push_back(task.info->name.str());
   });
 }
 
-void ClusterSurvey::add_agents(ClusterNews& news) {
+void ClusterSurvey::add_agents(ClusterUpdate& update) {
   const std::vector<Agent> before = std::exchange(agents_, {});
   auto old = before.begin();
   for (const Slot slot : master_.agents().ordered()) {
@@ -108,59 +108,59 @@ void ClusterSurvey::add_agents(ClusterNews& news) {
     const Registry::Agent* const stored = master_.registry().agent(agent.id);
     if (agent.state != AgentState::Registered || stored == nullptr) continue;
     for (; old != before.end() && old->id < agent.id; ++old)
-      news.agents.push_back({to_string(old->id)});
+      update.agents.push_back({to_string(old->id)});
     const Agent was = old != before.end() && old->id == agent.id ? *old++ : Agent();
     const bool offered = !stored->deactivated;
     agents_.push_back({agent.id, agent.session, offered});
     if (was.session == agent.session && was.offered == offered) continue;
-    news.agents.push_back({to_string(agent.id), encoded_bytes(*agent.info), offered});
-    if (was.session != agent.session) add_tasks(agent, news);
+    update.agents.push_back({to_string(agent.id), encoded_bytes(*agent.info), offered});
+    if (was.session != agent.session) add_tasks(agent, update);
   }
-  for (; old != before.end(); ++old) news.agents.push_back({to_string(old->id)});
+  for (; old != before.end(); ++old) update.agents.push_back({to_string(old->id)});
 }
 
-void ClusterSurvey::add_absent_agents(ClusterNews& news) {
+void ClusterSurvey::add_absent_agents(ClusterUpdate& update) {
   std::vector<AgentId> absent;
   for (const auto& [id, stored] : master_.registry().agents()) {
     if (stored.info && !std::ranges::binary_search(agents_, id, {}, &Agent::id))
       absent.push_back(id);
   }
   if (std::exchange(absent_, absent) == absent) return;
-  std::vector<std::string>& infos = news.absent_agents.emplace();
+  std::vector<std::string>& infos = update.absent_agents.emplace();
   for (const AgentId id : absent)
     infos.push_back(encoded_bytes(*master_.registry().agent(id)->info));
 }
 
-ClusterNews ClusterSurvey::news(std::uint64_t writes) {
-  ClusterNews news;
+ClusterUpdate ClusterSurvey::take_update(std::uint64_t writes) {
+  ClusterUpdate update;
   const MasterStats& stats = master_.stats();
   const decltype(counters_) counters{writes, stats.agents_reregistered, master_.agents_reached(),
                                      stats.operations, master_.operations()};
   const bool moves = std::exchange(counters_, counters) != counters;
   // Read the tables on this call and the next one, because a write is counted before the turn in
   // which it takes effect.
-  if (std::exchange(moved_, moves) || moves) {
-    add_agents(news);
-    add_absent_agents(news);
+  if (std::exchange(counters_changed_, moves) || moves) {
+    add_agents(update);
+    add_absent_agents(update);
     marked_ = marked_frameworks();
-    if (auto found = volumes(); found != volumes_) news.volumes = volumes_ = std::move(found);
+    if (auto found = volumes(); found != volumes_) update.volumes = volumes_ = std::move(found);
   }
   const auto record = [&](FrameworkId id) {
-    return lasting_framework(master_, master_.frameworks().find(id));
+    return stored_framework(master_, master_.frameworks().find(id));
   };
   decltype(busy_) busy;
   for (const FrameworkId id : marked_) {
     if (const FrameworkRecord* const one = record(id)) busy.emplace_back(id, !one->tasks.empty());
   }
-  if (std::exchange(busy_, busy) == busy) return news;
-  std::vector<SeenFramework>& frameworks = news.frameworks.emplace();
+  if (std::exchange(busy_, busy) == busy) return update;
+  std::vector<SeenFramework>& frameworks = update.frameworks.emplace();
   for (const auto& one : busy) frameworks.push_back(seen_framework(*record(one.first)));
-  return news;
+  return update;
 }
 
-void ClusterSurvey::complete(NamespaceOrder& order, const std::string& framework_id) const {
+void ClusterSurvey::fill_order(NamespaceOrder& order, const std::string& framework_id) const {
   if (!framework_id.empty() && master_.registry().removed(api::framework_id(framework_id))) {
-    order.removed = framework_id;
+    order.removed_id = framework_id;
   }
   const Slot own = order.change.change.resumes() && !framework_id.empty()
                        ? master_.frameworks().find(api::framework_id(framework_id))
@@ -175,13 +175,13 @@ void ClusterSurvey::complete(NamespaceOrder& order, const std::string& framework
                            ? master_.frameworks().find(api::framework_id(adoption->framework_id))
                            : kNoSlot;
   for (const Slot slot : master_.frameworks().ordered()) {
-    const FrameworkRecord* const other = lasting_framework(master_, slot);
+    const FrameworkRecord* const other = stored_framework(master_, slot);
     if (other == nullptr || is_namespace(other->info)) continue;
     if (slot == adoptee) {
       order.adoptee = seen_framework(*other);
     } else if (other->info->name.view() == order.change.name &&
-               !order.change.outsiders.contains(other->info->principal.str())) {
-      order.rival = known_as(other->id, other->info);
+               !order.change.excluded_teams.contains(other->info->principal.str())) {
+      order.conflicting_id = known_as(other->id, other->info);
     }
   }
 }

@@ -22,13 +22,13 @@ class ClusterSurvey {
 
   // Returns true if agents have registered since the last call, and the cluster may now have
   // frameworks or volumes that a namespace has left behind.
-  [[nodiscard]] bool finds_remains();
+  [[nodiscard]] bool may_have_leftovers();
   // Returns what has changed since the last call. `writes` is the number of times that the master
   // has written records to the registry.
-  [[nodiscard]] ClusterNews news(std::uint64_t writes);
+  [[nodiscard]] ClusterUpdate take_update(std::uint64_t writes);
   // Adds what the master knows about the namespace to `order`. `framework_id` is the id of the
   // namespace's framework, or empty if it has none.
-  void complete(NamespaceOrder& order, const std::string& framework_id) const;
+  void fill_order(NamespaceOrder& order, const std::string& framework_id) const;
 
  private:
   struct Agent {
@@ -39,14 +39,15 @@ class ClusterSurvey {
 
   [[nodiscard]] std::vector<FrameworkId> marked_frameworks() const;
   [[nodiscard]] std::vector<SeenVolume> volumes() const;
-  void add_agents(ClusterNews& news);
-  void add_absent_agents(ClusterNews& news);
-  void add_tasks(const AgentRecord& agent, ClusterNews& news) const;
+  void add_agents(ClusterUpdate& update);
+  void add_absent_agents(ClusterUpdate& update);
+  void add_tasks(const AgentRecord& agent, ClusterUpdate& update) const;
 
   const Master& master_;
   std::uint64_t joins_ = 0;
   std::array<std::uint64_t, 5> counters_{};
-  bool moved_ = true;          // True if the counters had changed at the previous call of news().
+  bool counters_changed_ =
+      true;  // True if the counters had changed at the previous call of take_update().
   std::vector<Agent> agents_;  // The connected agents, ordered by id.
   std::vector<AgentId> absent_;
   std::vector<FrameworkId> marked_;

@@ -43,9 +43,9 @@ FreeDisks free_disks(const Master& master) {
   return all;
 }
 
-std::string advice_on_room(const FreeDisks& disks, const std::string& service,
-                           const services::DataVolume& volume, bool has_others,
-                           std::int64_t megabytes) {
+std::string advice_on_space(const FreeDisks& disks, const std::string& service,
+                            const services::DataVolume& volume, bool has_others,
+                            std::int64_t megabytes) {
   const auto roomiest = std::ranges::max_element(
       disks, {}, [&](const auto& one) { return one.first == volume.hostname ? -1 : one.second; });
   if (roomiest == disks.end() || roomiest->first == volume.hostname || roomiest->second < megabytes)
@@ -70,7 +70,7 @@ Result<std::int64_t> check_growth(const services::ServiceSpec& spec,
       return refuse(spec.name + ": volume " + std::to_string(volume.index) + " needs " +
                     std::to_string(more) + " MB more, and " + volume.hostname + " has " +
                     std::to_string(free->second) + " MB free; " +
-                    advice_on_room(disks, spec.name, volume, service.volumes.size() > 1, wanted));
+                    advice_on_space(disks, spec.name, volume, service.volumes.size() > 1, wanted));
     }
     free->second -= more;
     sum += more;
@@ -87,8 +87,9 @@ std::int64_t disk_reserved_below(const Master& master, std::string_view role) {
     const AgentRecord& agent = master.agents()[slot];
     if (!agent.accounted) continue;
     master.allocator()->total(agent.id).reserved().for_each([&](const Resource& one) {
-      const std::string_view its = one.reservations->back().role.view();
-      if (its.starts_with(role) && (its.size() == role.size() || its[role.size()] == '/'))
+      const std::string_view reserved_role = one.reservations->back().role.view();
+      if (reserved_role.starts_with(role) &&
+          (reserved_role.size() == role.size() || reserved_role[role.size()] == '/'))
         milli += Resources(one).disk().milli;
     });
   }
@@ -144,8 +145,8 @@ Result<void> check_import(const services::Change::Subject& subject,
   if (const auto free = disks.find(volume->hostname);
       free != disks.end() && free->second < wanted) {
     return refuse(needs + volume->hostname + " has " + std::to_string(free->second) + " MB free; " +
-                  advice_on_room(disks, service.name, *volume, service.volumes.size() > 1,
-                                 wanted + volume->megabytes));
+                  advice_on_space(disks, service.name, *volume, service.volumes.size() > 1,
+                                  wanted + volume->megabytes));
   }
   TRY(check_team_disk(master, space, wanted, needs));
   return check_role_disk(master, volume->role, wanted, needs);

@@ -35,37 +35,37 @@ bool are_plain_amounts(const std::string& text) {
   return plain;
 }
 
-// Each overload of flaw_of() checks one value whose parts have already been checked. It returns the
-// name of what is invalid, or null if the value is valid.
-const char* flaw_of(const auto& /*value*/) { return nullptr; }
+// Each overload of problem_of() checks one value whose parts have already been checked. It returns
+// the name of what is invalid, or null if the value is valid.
+const char* problem_of(const auto& /*value*/) { return nullptr; }
 
-const char* flaw_of(const Duration& span) {
+const char* problem_of(const Duration& span) {
   return span < Duration{} || span > kHandedDurationMax ? "a duration" : nullptr;
 }
 
-const char* flaw_of(const Time& time) {
+const char* problem_of(const Time& time) {
   return time == kTimeMax || (time.ns >= 0 && time.ns < kHandedAgeMax.ns) ? nullptr : "a time";
 }
 
-const char* flaw_of(const StatusUpdate& end) {
+const char* problem_of(const StatusUpdate& end) {
   return static_cast<int>(end.state) < kTaskStates ? nullptr : "the end of an instance";
 }
 
-const char* flaw_of(const services::Port& port) {
+const char* problem_of(const services::Port& port) {
   return std::max(port.inner, port.host) > UINT16_MAX ? "a port" : nullptr;
 }
 
-const char* flaw_of(const services::Template& one) {
+const char* problem_of(const services::Template& one) {
   const std::string& text = one.file.text;
   return text.size() <= kHandedTemplateBytesMax && services_in_template(text) ? nullptr
                                                                               : "a template";
 }
 
-const char* flaw_of(const services::Companion& one) {
+const char* problem_of(const services::Companion& one) {
   return check_namespace(one.name) && are_plain_amounts(one.resources) ? nullptr : "a sidecar";
 }
 
-const char* flaw_of(const services::TaskSpec& task) {
+const char* problem_of(const services::TaskSpec& task) {
   if (!are_plain_amounts(task.resources)) return "resources";
   if (!validate_role(task.role)) return "a role";
   if (!task.data.empty() && (task.role == "*" || task.data.megabytes == 0)) return "data";
@@ -80,7 +80,7 @@ const char* flaw_of(const services::TaskSpec& task) {
   return task.health.kind > CheckKind::Tcp || lacks_port ? "a health check" : nullptr;
 }
 
-const char* flaw_of(const services::Terms& terms) {
+const char* problem_of(const services::Terms& terms) {
   const services::UpdateTerms& update = terms.update;
   if (std::max({terms.instances, terms.at_once, terms.retries, update.at_once, update.unavailable,
                 update.canary, terms.at_least}) > kHandedItemsMax) {
@@ -90,14 +90,14 @@ const char* flaw_of(const services::Terms& terms) {
   return std::min(terms.backoff, terms.backoff_max) < milliseconds(100) ? "a backoff" : nullptr;
 }
 
-const char* flaw_of(const services::DataVolume& volume) {
+const char* problem_of(const services::DataVolume& volume) {
   const bool valid = volume.phase <= services::DataVolume::Phase::Deleting &&
                      volume.index < services::kInstancesMax && volume.megabytes > 0 &&
                      volume.role != "*" && validate_role(volume.role);
   return valid ? nullptr : "a volume";
 }
 
-const char* flaw_of(const services::Service& service) {
+const char* problem_of(const services::Service& service) {
   if (!check_namespace(service.name)) return "the name of a service";
   if (service.stage > services::Service::Stage::Stopped) return "the stage of a service";
   if (service.history.size() > kHandedPartsMax) return "the length of a history";
@@ -123,7 +123,7 @@ const char* flaw_of(const services::Service& service) {
   return std::adjacent_find(service.volumes.begin(), end, disordered) == end ? nullptr : "volumes";
 }
 
-const char* flaw_of(const services::State& state) {
+const char* problem_of(const services::State& state) {
   if (!state.listings.empty() || !state.origins.empty()) return "listings";
   if (state.held) return "a hold";
   const std::string* before = nullptr;
@@ -139,29 +139,30 @@ const char* flaw_of(const services::State& state) {
 
 // A decoder for untrusted input, which checks each value and limits the total memory. A plain
 // Decoder allocates a whole list at once, which can take kilobytes for each byte of input.
-class WaryDecoder {
+class CheckingDecoder {
  public:
-  WaryDecoder(std::string_view bytes, std::uint32_t encoding)
+  CheckingDecoder(std::string_view bytes, std::uint32_t encoding)
       : decoder_(encoding), encoding_(encoding) {
     decoder_.feed(bytes);
   }
 
   template <class T>
   void operator()(const char* /*name*/, T& value) {
-    if (goes_on()) read(value);
-    if (goes_on()) flaw_ = flaw_of(std::as_const(value));
+    if (should_continue()) read(value);
+    if (should_continue()) problem_ = problem_of(std::as_const(value));
   }
   template <class T>
   void since(std::uint32_t since, const char* name, T& value) {
     if (encoding_ >= since) (*this)(name, value);
   }
   [[nodiscard]] Result<void> finish() const {
-    if (flaw_ != nullptr) return refuse(std::string("it has an impossible value for ") + flaw_);
+    if (problem_ != nullptr)
+      return refuse(std::string("it has an impossible value for ") + problem_);
     return decoder_.done() ? Result<void>() : refuse("its bytes are damaged");
   }
 
  private:
-  [[nodiscard]] bool goes_on() const { return flaw_ == nullptr && decoder_.ok(); }
+  [[nodiscard]] bool should_continue() const { return problem_ == nullptr && decoder_.ok(); }
 
   template <class T>
   void read(T& value) {
@@ -177,23 +178,23 @@ class WaryDecoder {
   }
   template <class T>
   void read(Ref<T>& /*value*/) {
-    if (decoder_.get_word() != 0) flaw_ = "the end of an instance";
+    if (decoder_.get_word() != 0) problem_ = "the end of an instance";
   }
   template <class T>
   void read(std::vector<T>& values) {
     const std::uint64_t size = decoder_.get_word();
     if (size > kHandedItemsMax || size * sizeof(T) > memory_left_) {
-      flaw_ = "the length of a list";
+      problem_ = "the length of a list";
       return;
     }
     memory_left_ -= size * sizeof(T);
-    while (values.size() < size && goes_on()) (*this)("", values.emplace_back());
+    while (values.size() < size && should_continue()) (*this)("", values.emplace_back());
   }
 
   Decoder decoder_;
   std::uint32_t encoding_;
   std::size_t memory_left_ = kHandedMemoryMax;
-  const char* flaw_ = nullptr;
+  const char* problem_ = nullptr;
 };
 
 }  // namespace
@@ -217,7 +218,7 @@ Result<services::State> read_handed_state(std::string_view bytes, std::uint32_t 
                   "; use the same version of meseta as the master");
   }
   services::State state;
-  WaryDecoder decoder(bytes, encoding);
+  CheckingDecoder decoder(bytes, encoding);
   decoder("", state);
   TRY(decoder.finish());
   // Apply an empty change, because make_change() then still checks the totals and the dependencies

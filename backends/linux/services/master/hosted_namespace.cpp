@@ -33,7 +33,7 @@ HostedNamespace::HostedNamespace(Shared& shared, std::string name)
       entries_(name_, shared.key),
       framework_(shared.reactor, shared.ports, shared.connect) {
   framework_.on_message([this](const MessageToFramework& message) {
-    if (RealHost::hear(message, *policy_)) framework_.wake();
+    if (RealHost::on_message(message, *policy_)) framework_.wake();
   });
 }
 
@@ -44,7 +44,7 @@ void HostedNamespace::load(const RegistryEntries& entries) {
   }
   auto state = entries_.load(entries, head_);
   if (!state) {
-    lock_ = state.error().message;
+    lock_reason_ = state.error().message;
     return run({});
   }
   if (entries_.restored()) {
@@ -92,7 +92,7 @@ void HostedNamespace::run(services::State state) {
       .agent_timeouts = shared_.agent_timeouts,
       .host_of_volume = std::bind_front(&HostedNamespace::host_of_volume, this),
       .address_pool = shared_.address_pool,
-      .network_obstacle = [this](AgentId agent) { return shared_.cluster.network_obstacle(agent); },
+      .network_problem = [this](AgentId agent) { return shared_.cluster.network_problem(agent); },
       .is_routed =
           [this](services::NetworkEntry entry) {
             // The policy knows only the name that the namespace's volumes use, so set the real
@@ -112,13 +112,13 @@ void HostedNamespace::run(services::State state) {
   policy_ = std::make_unique<services::ServicesPolicy>(std::move(state),
                                                        std::make_shared<RealHost>(std::move(host)),
                                                        std::make_shared<Re2Matchers>());
-  touched_ = renewed_ = true;
+  dirty_ = policy_replaced_ = true;
   agents_revision_ = ips_revision_ = 0;
-  tell_agents();
-  list_networks();
+  update_agents();
+  update_networks();
 }
 
-void HostedNamespace::list_networks() {
+void HostedNamespace::update_networks() {
   const NamespaceOwners& owners = shared_.cluster.owners();
   if (std::string teams = owners.teams_of(name_); !teams.empty())
     head_.last_teams = std::move(teams);
@@ -127,7 +127,7 @@ void HostedNamespace::list_networks() {
       }))
     head_.last_teams.clear();
   const auto owner = owners.owner_of({name_, head_.principal, head_.last_teams});
-  if (std::exchange(owner_, owner) != owner) has_network_news_ = touched_ = true;
+  if (std::exchange(owner_, owner) != owner) network_changed_ = dirty_ = true;
   shared_.networks.put(name_, owner_, state());
 }
 
@@ -161,7 +161,7 @@ void HostedNamespace::send_order(AgentId agent, const services::DataOrder& order
   orders_.push_back({std::move(id), services::data_bytes(order)});
 }
 
-void HostedNamespace::hear(AgentId agent, const services::DataAnswer& answer) {
+void HostedNamespace::receive(AgentId agent, const services::DataAnswer& answer) {
   const auto is_it = [&](const services::DataVolume& one) {
     return one.mark == answer.mark && one.agent == agent;
   };
@@ -172,7 +172,7 @@ void HostedNamespace::hear(AgentId agent, const services::DataAnswer& answer) {
       std::ranges::none_of(state().services, has_it))
     return;
   policy_->on_answer(answer);
-  touched_ = true;
+  dirty_ = true;
   framework_.wake();
 }
 
@@ -181,17 +181,17 @@ void HostedNamespace::ask_for_paths(AgentId agent, services::PathQuestion questi
   if (id.empty() || orders_.size() == kOrdersMax) return;
   question.space = name_;
   orders_.push_back({std::move(id), services::data_bytes(question), true});
-  touched_ = true;
+  dirty_ = true;
 }
 
-void HostedNamespace::hear(AgentId agent, const services::PathAnswer& answer) {
+void HostedNamespace::receive(AgentId agent, const services::PathAnswer& answer) {
   policy_->on_answer(agent, answer);
   framework_.wake();
 }
 
 // Passes changes of the agents to the policy. The policy always gets their IP addresses. It gets
 // the full list of agents only if a service has slots, mounts host paths or uses `all_gpus`.
-void HostedNamespace::tell_agents() {
+void HostedNamespace::update_agents() {
   const std::uint64_t revision = shared_.cluster.agents_revision();
   if (std::exchange(ips_revision_, revision) != revision && policy_->set_ips(shared_.cluster.ips()))
     framework_.wake();
@@ -224,9 +224,9 @@ Result<std::string> HostedNamespace::change(const services::Change& change,
   if (!lines) return lines;
   if (change.kind == services::Change::Kind::Up) head_.lost = false;
   subscription_.note_change();
-  touched_ = true;
-  tell_agents();
-  list_networks();
+  dirty_ = true;
+  update_agents();
+  update_networks();
   subscribe();
   framework_.wake();
   return lines;
@@ -234,28 +234,28 @@ Result<std::string> HostedNamespace::change(const services::Change& change,
 
 void HostedNamespace::set_listings(ListingProgress progress) {
   listings_ = std::move(progress);
-  touched_ = true;
+  dirty_ = true;
   framework_.wake();
 }
 
 // Applies news from the master. It also reconciles the tasks of agents that have just registered,
 // because the master sends no status updates for the tasks that such an agent reports.
-void HostedNamespace::hear(const ClusterNews& news) {
-  touched_ = touched_ || news.frameworks || news.volumes || news.network.problems ||
-             (!news.network.used_ports.empty() && views_.has_network());
-  for (const auto& entry : news.network.routed) {
+void HostedNamespace::receive(const ClusterUpdate& update) {
+  dirty_ = dirty_ || update.frameworks || update.volumes || update.network.problems ||
+           (!update.network.used_ports.empty() && views_.has_network());
+  for (const auto& entry : update.network.routed) {
     if (entry->space != name_) continue;
     views_.note_routed(entry);
-    touched_ = true;
+    dirty_ = true;
     if (std::exchange(awaits_routes_, false)) framework_.wake();
   }
-  tell_agents();
-  if (news.owners) list_networks();
-  if (news.abilities && views_.has_network()) has_network_news_ = touched_ = true;
-  if ((news.abilities || news.quota_limits) && policy_->on_cluster_changed(!news.abilities))
+  update_agents();
+  if (update.owners) update_networks();
+  if (update.abilities && views_.has_network()) network_changed_ = dirty_ = true;
+  if ((update.abilities || update.quota_limits) && policy_->on_cluster_changed(!update.abilities))
     framework_.wake();
-  const auto brought = news.tasks.find(head_.framework_id);
-  if (brought == news.tasks.end()) return;
+  const auto brought = update.tasks.find(head_.framework_id);
+  if (brought == update.tasks.end()) return;
   Reconcile call;
   for (const std::string& task : brought->second) call.tasks.push_back({Text(task), {}});
   framework_.reconcile(std::move(call));
@@ -263,7 +263,7 @@ void HostedNamespace::hear(const ClusterNews& news) {
 
 void HostedNamespace::tick() {
   if (++ticks_ % kTicksPerClockCheck == 0) framework_.wake();
-  touched_ = touched_ || !subscription_.info() || clients_awaited_until_ != Time{};
+  dirty_ = dirty_ || !subscription_.info() || clients_awaited_until_ != Time{};
   if (now() >= clients_awaited_until_) clients_awaited_until_ = {};
 }
 
@@ -271,7 +271,7 @@ services::Publication HostedNamespace::publication() {
   const bool lags = listings_.has_clients && (listings_.applied != views_.addresses_revision() ||
                                               views_.lags_behind(state()));
   if (!lags && clients_awaited_until_ == Time{}) return services::Publication::Current;
-  holds_back_ = true;
+  awaits_listings_ = true;
   return listings_.problem.empty() ? services::Publication::Pending : services::Publication::Failed;
 }
 
@@ -295,20 +295,20 @@ void HostedNamespace::subscribe() {
 // Handles the master's refusal of the framework. A report that the framework was replaced needs no
 // action: no client can subscribe as a namespace, so only a delayed call of the namespace itself
 // can have replaced it.
-void HostedNamespace::follow_refusal() {
+void HostedNamespace::handle_refusal() {
   const auto refused = subscription_.note_refusal(framework_.refusal(), now());
   framework_.stop();
   if (refused == services::FrameworkSubscription::Refused::Removed) note_teardown();
 }
 
 void HostedNamespace::note_teardown() {
-  if (!lock_.empty()) return;
-  shared_.cluster.note_leaving(head_.framework_id, now());
+  if (!lock_reason_.empty()) return;
+  shared_.cluster.note_removing(head_.framework_id, now());
   run(subscription_.after_removal(state()));
   update_head();
 }
 
-bool HostedNamespace::is_over() const {
+bool HostedNamespace::has_ended() const {
   if (!state().services.empty() || !state().strays.empty()) return false;
   if (subscription_.info() && (!framework_.subscribed() || framework_.has_unsent())) return false;
   const auto all = shared_.cluster.frameworks(name_);
@@ -317,38 +317,38 @@ bool HostedNamespace::is_over() const {
          });
 }
 
-void HostedNamespace::follow_state() {
+void HostedNamespace::update_views() {
   const auto conditions_of = [this](const services::Service& service) {
     return shared_.networks.conditions_of(name_, service, shared_.cluster.abilities());
   };
-  views_.follow({name_, owner_, conditions_of}, state(), {utc_now()},
-                renewed_ || has_network_news_);
-  renewed_ = has_network_news_ = false;
+  views_.update({name_, owner_, conditions_of}, state(), {utc_now()},
+                policy_replaced_ || network_changed_);
+  policy_replaced_ = network_changed_ = false;
 }
 
 bool HostedNamespace::collect(NamespaceBatch& batch) {
-  if (shared_.networks.take_changed(name_)) has_network_news_ = touched_ = true;
+  if (shared_.networks.take_changed(name_)) network_changed_ = dirty_ = true;
   const bool stirred = framework_.take_activity();
-  if (!std::exchange(touched_, false) && !stirred) return true;
-  if (lock_.empty()) {
-    if (framework_.refused()) follow_refusal();
+  if (!std::exchange(dirty_, false) && !stirred) return true;
+  if (lock_reason_.empty()) {
+    if (framework_.refused()) handle_refusal();
     const bool is_first = framework_.subscribed() && head_.roles.empty();
     if (framework_.subscribed()) {
       subscription_.note_subscribed(framework_.id());
       update_head();
     }
     framework_.flush();
-    if (is_over()) return false;
+    if (has_ended()) return false;
     if (!subscription_.info() || is_first) subscribe();
     head_.has_listing_clients = listings_.has_clients || clients_awaited_until_ != Time{};
-    entries_.store(head_, state(), renewed_, batch.entries);
-    follow_state();
+    entries_.store(head_, state(), policy_replaced_, batch.entries);
+    update_views();
     for (DataMessage& order : std::exchange(orders_, {})) batch.orders.push_back(std::move(order));
   }
-  NamespaceView next = frame();
-  if (next.listed && std::exchange(holds_back_, false)) framework_.wake();
-  next.listed = next.listed && (views_.is_all_routed() || !next.whole);
-  if (auto view = views_.next(std::move(next))) batch.views[name_] = std::move(view);
+  NamespaceView next = base_view();
+  if (next.listed && std::exchange(awaits_listings_, false)) framework_.wake();
+  next.listed = next.listed && (views_.is_all_routed() || !next.intact);
+  if (auto view = views_.build(std::move(next))) batch.views[name_] = std::move(view);
   return true;
 }
 
@@ -361,7 +361,7 @@ void HostedNamespace::end(NamespaceBatch& batch) {
   batch.views[name_] = nullptr;
   if (head_.framework_id.empty() || !state().gaps.empty()) return;
   batch.teardowns.push_back(head_.framework_id);
-  shared_.cluster.note_leaving(head_.framework_id, now());
+  shared_.cluster.note_removing(head_.framework_id, now());
 }
 
 std::vector<UnknownVolume> HostedNamespace::unknown_volumes() {
@@ -371,7 +371,7 @@ std::vector<UnknownVolume> HostedNamespace::unknown_volumes() {
       for (const services::DataVolume& volume : *volumes) {
         marks.insert(volume.mark);
         if (volume.phase == services::DataVolume::Phase::Deleting)
-          shared_.cluster.note_leaving(volume.mark, now());
+          shared_.cluster.note_removing(volume.mark, now());
       }
     }
   }
@@ -388,7 +388,7 @@ void HostedNamespace::add_network_problems(std::vector<std::string>& all) const 
   if (!common.empty() && views_.has_network()) all.insert(all.end(), common.begin(), common.end());
   for (const services::Service& service : state().services) {
     for (const services::PublishedPort& port : service.terms.published) {
-      const std::string host = shared_.cluster.user_of(port);
+      const std::string host = shared_.cluster.host_using(port);
       if (host.empty()) continue;
       all.push_back("the port " + services::port_text(port.key()) + " of " + service.name +
                     " is not published on " + host + ", as a program there uses it");
@@ -397,7 +397,8 @@ void HostedNamespace::add_network_problems(std::vector<std::string>& all) const 
 }
 
 std::vector<std::string> HostedNamespace::problems() const {
-  if (!lock_.empty()) return {"it is locked, and its instances run unsupervised: " + lock_};
+  if (!lock_reason_.empty())
+    return {"it is locked, and its instances run unsupervised: " + lock_reason_};
   std::vector<std::string> all;
   if (state().held) all.emplace_back(services::kHeldText);
   if (head_.lost)
@@ -420,15 +421,15 @@ std::vector<std::string> HostedNamespace::problems() const {
   return all;
 }
 
-NamespaceView HostedNamespace::frame() {
+NamespaceView HostedNamespace::base_view() {
   NamespaceView view{.name = name_,
                      .principal = head_.principal,
                      .user = head_.user,
                      .framework_id = head_.framework_id,
                      .listed = publication() == services::Publication::Current,
-                     .whole = lock_.empty() && !head_.lost && !state().held,
+                     .intact = lock_reason_.empty() && !head_.lost && !state().held,
                      .problems = problems()};
-  if (lock_.empty()) view.unknown_volumes = unknown_volumes();
+  if (lock_reason_.empty()) view.unknown_volumes = unknown_volumes();
   for (const auto& [task, stray] : state().strays) {
     view.unknown_instances.push_back({task.str(), framework_.agent_id(stray.agent)});
   }

@@ -45,16 +45,16 @@ class HostedNamespace {
   [[nodiscard]] const NamespaceHead& head() const { return head_; }
   [[nodiscard]] const services::State& state() const { return policy_->state(); }
   // Returns the reason why the namespace is locked, or an empty string if it is not locked.
-  [[nodiscard]] const std::string& lock() const { return lock_; }
+  [[nodiscard]] const std::string& lock_reason() const { return lock_reason_; }
 
   [[nodiscard]] Result<std::string> change(const services::Change& change,
                                            services::ChangeFacts facts);
   void set_listings(ListingProgress progress);
-  void hear(const ClusterNews& news);
+  void receive(const ClusterUpdate& update);
   // Handles an agent's answer to an order about a volume. The answer is ignored unless the volume
   // belongs to this namespace and is on that agent.
-  void hear(AgentId agent, const services::DataAnswer& answer);
-  void hear(AgentId agent, const services::PathAnswer& answer);
+  void receive(AgentId agent, const services::DataAnswer& answer);
+  void receive(AgentId agent, const services::PathAnswer& answer);
   // Called when an operator has removed the namespace's framework. The effect is that of `meseta
   // down` for all of its services.
   void note_teardown();
@@ -72,15 +72,15 @@ class HostedNamespace {
                                          const std::vector<services::DataVolume>& known) const;
   void send_order(AgentId agent, const services::DataOrder& order);
   void ask_for_paths(AgentId agent, services::PathQuestion question);
-  void tell_agents();
-  void list_networks();
-  void follow_state();
+  void update_agents();
+  void update_networks();
+  void update_views();
   void subscribe();
-  void follow_refusal();
+  void handle_refusal();
   void update_head();
   [[nodiscard]] services::Publication publication();
-  [[nodiscard]] bool is_over() const;
-  [[nodiscard]] NamespaceView frame();
+  [[nodiscard]] bool has_ended() const;
+  [[nodiscard]] NamespaceView base_view();
   [[nodiscard]] std::vector<UnknownVolume> unknown_volumes();
   [[nodiscard]] std::vector<std::string> problems() const;
   void add_network_problems(std::vector<std::string>& all) const;
@@ -92,7 +92,7 @@ class HostedNamespace {
   services::NetworkDirectory::Owner owner_;
   NamespaceEntries entries_;
   ViewMaker views_;
-  std::string lock_;
+  std::string lock_reason_;
   std::unique_ptr<services::ServicesPolicy> policy_;
   RemoteFramework framework_;
   // The subscription holds the framework id and the roles, which update_head() copies to `head_`.
@@ -105,20 +105,20 @@ class HostedNamespace {
   Time clients_awaited_until_;
   // True if the policy was told that the listings are not current, and so must be woken when they
   // are.
-  bool holds_back_ = false;
+  bool awaits_listings_ = false;
   // True if the policy was told that the agents do not route to an instance yet, and so must be
   // woken when they do.
   bool awaits_routes_ = false;
   std::uint64_t agents_revision_ = 0;
   std::uint64_t ips_revision_ = 0;
   std::uint64_t ticks_ = 0;
-  bool touched_ = true;  // True if something may have changed since the last collect().
+  bool dirty_ = true;  // True if something may have changed since the last collect().
   // True if the namespace's owner, its networks or the abilities of agents have changed, so that
   // the views of all services must be rebuilt.
-  bool has_network_news_ = false;
+  bool network_changed_ = false;
   // True if the policy was replaced since the last collect(), so that the revisions of its services
   // cannot be compared with earlier ones.
-  bool renewed_ = true;
+  bool policy_replaced_ = true;
 };
 
 }  // namespace meseta

@@ -8,10 +8,10 @@
 
 namespace meseta {
 
-void KnownCluster::apply(const ClusterNews& news, Time now) {
+void KnownCluster::apply(const ClusterUpdate& update, Time now) {
   constexpr Duration kLeavingMax = minutes(10);
-  std::erase_if(leaving_, [&](const auto& one) { return now - one.second > kLeavingMax; });
-  for (const ClusterNews::Agent& agent : news.agents) {
+  std::erase_if(removing_, [&](const auto& one) { return now - one.second > kLeavingMax; });
+  for (const ClusterUpdate::Agent& agent : update.agents) {
     ++agents_revision_;
     const AgentId id = api::FrameworkCodec::agent_id_of(agent.id);
     ips_.erase(id);
@@ -22,29 +22,29 @@ void KnownCluster::apply(const ClusterNews& news, Time now) {
     } else {
       id_texts_.erase(id);
       agents_.erase(agent.id);
-      obstacles_.erase(id);
+      agent_problems_.erase(id);
     }
   }
-  if (news.abilities) abilities_ = news.abilities;
-  if (news.owners) owners_ = *news.owners;
-  if (news.quota_limits) quota_limits_ = *news.quota_limits;
-  if (news.absent_agents) {
+  if (update.abilities) abilities_ = update.abilities;
+  if (update.owners) owners_ = *update.owners;
+  if (update.quota_limits) quota_limits_ = *update.quota_limits;
+  if (update.absent_agents) {
     absent_agents_.clear();
-    for (const std::string& bytes : *news.absent_agents) {
+    for (const std::string& bytes : *update.absent_agents) {
       if (AgentInfo info; decode_entry({bytes}, info))
         absent_agents_.push_back(make_ref(std::move(info)));
     }
   }
-  for (const auto& [id, obstacle] : news.network.obstacles)
-    obstacles_[api::FrameworkCodec::agent_id_of(id)] = obstacle;
-  for (const auto& [port, hostname] : news.network.used_ports) used_ports_[port] = hostname;
-  if (news.network.problems) problems_ = *news.network.problems;
+  for (const auto& [id, problem] : update.network.agent_problems)
+    agent_problems_[api::FrameworkCodec::agent_id_of(id)] = problem;
+  for (const auto& [port, hostname] : update.network.used_ports) used_ports_[port] = hostname;
+  if (update.network.problems) problems_ = *update.network.problems;
   const auto replace = [](auto& by_name, const auto& all) {
     by_name.clear();
     for (const auto& one : all) by_name.emplace(one.name, one);
   };
-  if (news.frameworks) replace(frameworks_, *news.frameworks);
-  if (news.volumes) replace(volumes_, *news.volumes);
+  if (update.frameworks) replace(frameworks_, *update.frameworks);
+  if (update.volumes) replace(volumes_, *update.volumes);
 }
 
 std::vector<services::KnownAgent> KnownCluster::agents() const {
@@ -59,20 +59,21 @@ std::string KnownCluster::id_text(AgentId agent) const {
   return found == id_texts_.end() ? "" : found->second;
 }
 
-std::string KnownCluster::network_obstacle(AgentId agent) const {
-  const auto found = obstacles_.find(agent);
-  return found != obstacles_.end() ? found->second
-                                   : "has no private network (its agent runs an earlier release)";
+std::string KnownCluster::network_problem(AgentId agent) const {
+  const auto found = agent_problems_.find(agent);
+  return found != agent_problems_.end()
+             ? found->second
+             : "has no private network (its agent runs an earlier release)";
 }
 
-std::string KnownCluster::user_of(const services::PublishedPort& port) const {
+std::string KnownCluster::host_using(const services::PublishedPort& port) const {
   const auto found = used_ports_.find(port.key());
   return found == used_ports_.end() ? "" : found->second;
 }
 
-std::string KnownCluster::offerer_of(const services::PublishedPort& port) const {
+std::string KnownCluster::host_offering(const services::PublishedPort& port) const {
   for (const auto& [id, agent] : agents_) {
-    if (agent.info->resources.ports().contains(port.port) && network_obstacle(agent.id).empty())
+    if (agent.info->resources.ports().contains(port.port) && network_problem(agent.id).empty())
       return agent.info->hostname.str();
   }
   return "";
@@ -88,7 +89,7 @@ std::vector<std::string> KnownCluster::names() const {
 std::vector<const SeenFramework*> KnownCluster::frameworks(const std::string& name) const {
   std::vector<const SeenFramework*> all;
   for (auto [one, end] = frameworks_.equal_range(name); one != end; ++one) {
-    if (!leaving_.contains(one->second.id)) all.push_back(&one->second);
+    if (!removing_.contains(one->second.id)) all.push_back(&one->second);
   }
   return all;
 }
@@ -96,7 +97,7 @@ std::vector<const SeenFramework*> KnownCluster::frameworks(const std::string& na
 std::vector<const SeenVolume*> KnownCluster::volumes(const std::string& name) const {
   std::vector<const SeenVolume*> all;
   for (auto [one, end] = volumes_.equal_range(name); one != end; ++one) {
-    if (!leaving_.contains(one->second.mark)) all.push_back(&one->second);
+    if (!removing_.contains(one->second.mark)) all.push_back(&one->second);
   }
   return all;
 }

@@ -1,5 +1,5 @@
 // KnownCluster is the view of the cluster that the namespaces' thread has. It is built by applying
-// all ClusterNews from the master in order.
+// all ClusterUpdate from the master in order.
 #pragma once
 
 #include <cstdint>
@@ -14,10 +14,10 @@ namespace meseta {
 
 class KnownCluster {
  public:
-  void apply(const ClusterNews& news, Time now);
+  void apply(const ClusterUpdate& update, Time now);
   // Records that the framework with this id, or the volume with this mark, is being removed. It is
   // then hidden, although delayed news from the master may still list it.
-  void note_leaving(const std::string& id, Time now) { leaving_[id] = now; }
+  void note_removing(const std::string& id, Time now) { removing_[id] = now; }
 
   [[nodiscard]] std::vector<services::KnownAgent> agents() const;
   // Returns the agents that are in the registry but not connected.
@@ -41,14 +41,14 @@ class KnownCluster {
 
   // Returns the reason why the agent cannot use the private network, or an empty string if it can.
   // See services::Host.
-  [[nodiscard]] std::string network_obstacle(AgentId agent) const;
+  [[nodiscard]] std::string network_problem(AgentId agent) const;
   [[nodiscard]] const std::vector<std::string>& network_problems() const { return problems_; }
   // Returns the hostname of a machine on which another program uses the port, or an empty string if
   // there is none.
-  [[nodiscard]] std::string user_of(const services::PublishedPort& port) const;
+  [[nodiscard]] std::string host_using(const services::PublishedPort& port) const;
   // Returns the hostname of an agent that has the private network and offers the port as a
   // resource, or an empty string if there is none.
-  [[nodiscard]] std::string offerer_of(const services::PublishedPort& port) const;
+  [[nodiscard]] std::string host_offering(const services::PublishedPort& port) const;
 
  private:
   std::map<std::string, services::KnownAgent> agents_;
@@ -58,8 +58,8 @@ class KnownCluster {
   std::uint64_t agents_revision_ = 1;
   std::multimap<std::string, SeenFramework> frameworks_;
   std::multimap<std::string, SeenVolume> volumes_;
-  std::map<std::string, Time> leaving_;
-  std::map<AgentId, std::string> obstacles_;
+  std::map<std::string, Time> removing_;
+  std::map<AgentId, std::string> agent_problems_;
   std::map<std::uint32_t, std::string> used_ports_;
   std::vector<std::string> problems_;
   std::shared_ptr<const services::ClusterAbilities> abilities_;

@@ -18,7 +18,7 @@ void ListingClients::renew(const ServicesCaller& caller, const std::string& spac
   if (found == cluster_.views().end()) return exchange->answer(unknown_namespace(space));
   const NamespaceView& view = *found->second;
   if (auto no = caller.refusal(space, view.principal)) return exchange->answer(*std::move(no));
-  if (!view.whole) {
+  if (!view.intact) {
     return exchange->answer(
         namespaces_unavailable("the state of '" + space + "' is incomplete; see `meseta ps`"));
   }
@@ -48,7 +48,7 @@ void ListingClients::review() {
 bool ListingClients::review(const std::string& space, Group& group) {
   const auto found = cluster_.views().find(space);
   const NamespaceView* const view = found == cluster_.views().end() ? nullptr : found->second.get();
-  const bool gone = view == nullptr || !view->whole || view->principal != group.owner;
+  const bool gone = view == nullptr || !view->intact || view->principal != group.owner;
   const Time now = reactor_.clock().now();
   for (auto& [name, client] : group.clients) {
     if (!client.waiting) continue;
@@ -56,12 +56,12 @@ bool ListingClients::review(const std::string& space, Group& group) {
       client.waiting->answer(cluster_.ready() ? unknown_namespace(space)
                                               : namespaces_unavailable());
     } else if (client.claim.seen != view->addresses_revision ||
-               now - client.heard >= kListingPoll) {
+               now - client.last_seen >= kListingPoll) {
       std::exchange(client.waiting, nullptr)->answer(addresses_answer(*view, client.claim.seen));
     }
   }
   std::erase_if(group.clients, [&](const auto& one) {
-    return gone || now - one.second.heard >= kListingClientsWait;
+    return gone || now - one.second.last_seen >= kListingClientsWait;
   });
   ListingProgress progress;
   for (const auto& [name, client] : group.clients) {
@@ -69,7 +69,7 @@ bool ListingClients::review(const std::string& space, Group& group) {
     if (progress.applied != client.claim.applied) progress.applied.clear();
     if (!client.claim.problem.empty()) progress.problem = name + ": " + client.claim.problem;
   }
-  if (std::exchange(group.told, progress) != progress && cluster_.ready()) {
+  if (std::exchange(group.reported, progress) != progress && cluster_.ready()) {
     cluster_.set_listings(space, progress);
   }
   return !group.clients.empty();

@@ -29,13 +29,13 @@ class ListingClients {
  private:
   struct Client {
     ListingClaim claim;
-    Time heard;
+    Time last_seen;
     std::shared_ptr<HttpExchange> waiting;
   };
   struct Group {
     std::string owner;
     std::map<std::string, Client> clients;
-    ListingProgress told;
+    ListingProgress reported;
   };
 
   // Reviews the clients of one namespace. Returns false if no client is left.

@@ -12,11 +12,11 @@ class LocalSubscriptions::Client final : public HttpExchange,
                                          public std::enable_shared_from_this<Client> {
  public:
   Client(LocalSubscriptions& all, std::uint64_t number)
-      : all_(&all), reactor_(all.reactor_), number_(number) {}
+      : owner_(&all), reactor_(all.reactor_), number_(number) {}
 
   void send(SubscriptionCall call) {
     calls_.push_back(std::move(call));
-    if (!std::exchange(busy_, true)) go_on();
+    if (!std::exchange(busy_, true)) schedule_next_call();
   }
 
   void answer(HttpResponse response) override {
@@ -24,49 +24,50 @@ class LocalSubscriptions::Client final : public HttpExchange,
   }
   std::shared_ptr<HttpStream> stream(HttpResponse head) override {
     for (auto& header : head.headers) {
-      if (same_name(header.first, "Mesos-Stream-Id")) request_.headers.push_back(std::move(header));
+      if (equals_ignoring_case(header.first, "Mesos-Stream-Id"))
+        request_.headers.push_back(std::move(header));
     }
     return shared_from_this();
   }
-  bool disconnected() override { return all_ == nullptr; }
+  bool disconnected() override { return owner_ == nullptr; }
   void upgrade(std::function<void(std::shared_ptr<FrameStream>)> /*upgraded*/) override { close(); }
 
   void write(std::string text) override {
     text.erase(0, text.find('\n') + 1);
-    if (all_ != nullptr) all_->tell({number_, std::move(text)});
+    if (owner_ != nullptr) owner_->queue_event({number_, std::move(text)});
   }
   void when_sent(std::function<void()> sent) override { reactor_.post(std::move(sent)); }
   void on_closed(std::function<void()> closed) override { closed_ = std::move(closed); }
   void close() override { end("the master has ended the subscription"); }
-  void cut() override { close(); }
+  void abort() override { close(); }
 
  private:
-  void go_on() {
+  void schedule_next_call() {
     busy_ = !calls_.empty();
     if (busy_) reactor_.between_turns([self = shared_from_this()] { self->make_call(); });
   }
 
   void make_call() {
-    if (all_ == nullptr) return;
+    if (owner_ == nullptr) return;
     SubscriptionCall call = std::move(calls_.front());
     calls_.pop_front();
     if (call.kind == SubscriptionCall::Kind::Close) return close();
     request_.body = std::move(call.body);
-    all_->endpoint_.handle_namespace(request_, shared_from_this(), all_->drain_delay_);
-    if (call.pause == Duration{}) return go_on();
-    reactor_.after(call.pause, [self = shared_from_this()] { self->go_on(); });
+    owner_->endpoint_.handle_namespace(request_, shared_from_this(), owner_->drain_delay_);
+    if (call.pause == Duration{}) return schedule_next_call();
+    reactor_.after(call.pause, [self = shared_from_this()] { self->schedule_next_call(); });
   }
 
   void end(std::string why) {
-    LocalSubscriptions* const all = std::exchange(all_, nullptr);
+    LocalSubscriptions* const all = std::exchange(owner_, nullptr);
     if (all == nullptr) return;
     if (closed_) reactor_.post(std::move(closed_));
-    all->tell({number_, std::move(why), true});
+    all->queue_event({number_, std::move(why), true});
     const auto self = shared_from_this();
     all->clients_.erase(number_);
   }
 
-  LocalSubscriptions* all_;  // Null once the subscription has ended.
+  LocalSubscriptions* owner_;  // Null once the subscription has ended.
   Reactor& reactor_;
   std::uint64_t number_;
   HttpRequest request_{.method = "POST",
@@ -79,11 +80,11 @@ class LocalSubscriptions::Client final : public HttpExchange,
 };
 
 LocalSubscriptions::LocalSubscriptions(Reactor& reactor, SchedulerEndpoint& endpoint,
-                                       Duration drain_delay, Hear hear)
+                                       Duration drain_delay, Listener listener)
     : reactor_(reactor),
       endpoint_(endpoint),
       drain_delay_(drain_delay),
-      hear_(std::move(hear)),
+      listener_(std::move(listener)),
       events_(std::make_shared<std::vector<SubscriptionEvent>>()) {}
 
 LocalSubscriptions::~LocalSubscriptions() {
@@ -101,11 +102,11 @@ void LocalSubscriptions::send(SubscriptionCall call) {
 
 // Queues an event for the namespaces. All events of one turn are passed on together, so that the
 // namespaces' thread is woken only once.
-void LocalSubscriptions::tell(SubscriptionEvent event) {
+void LocalSubscriptions::queue_event(SubscriptionEvent event) {
   events_->push_back(std::move(event));
   if (events_->size() > 1) return;
   reactor_.post([this, events = std::weak_ptr(events_)] {
-    if (!events.expired()) hear_(std::exchange(*events_, {}));
+    if (!events.expired()) listener_(std::exchange(*events_, {}));
   });
 }
 

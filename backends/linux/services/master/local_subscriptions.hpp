@@ -19,10 +19,10 @@ namespace meseta {
 
 class LocalSubscriptions {
  public:
-  using Hear = std::function<void(std::vector<SubscriptionEvent>)>;
+  using Listener = std::function<void(std::vector<SubscriptionEvent>)>;
 
   LocalSubscriptions(Reactor& reactor, SchedulerEndpoint& endpoint, Duration drain_delay,
-                     Hear hear);
+                     Listener listener);
   ~LocalSubscriptions();  // Ends all subscriptions.
   LocalSubscriptions(const LocalSubscriptions&) = delete;
   LocalSubscriptions& operator=(const LocalSubscriptions&) = delete;
@@ -32,14 +32,14 @@ class LocalSubscriptions {
  private:
   class Client;
 
-  void tell(SubscriptionEvent event);
+  void queue_event(SubscriptionEvent event);
 
   Reactor& reactor_;
   SchedulerEndpoint& endpoint_;
   Duration drain_delay_;
-  Hear hear_;
+  Listener listener_;
   std::map<std::uint64_t, std::shared_ptr<Client>> clients_;
-  // The events that have not been passed to `hear_` yet.
+  // The events that have not been passed to `listener_` yet.
   std::shared_ptr<std::vector<SubscriptionEvent>> events_;
 };
 

@@ -25,7 +25,7 @@ constexpr Duration kIdleSurveyPause = seconds(1);
 // limits the cost of surveys in a large cluster.
 constexpr std::int64_t kPausePerSurvey = 200;
 constexpr Duration kEntriesRetryPause = seconds(1);
-constexpr const char* kLeadsNoNamespaces = "this master is not the leader, or is still starting";
+constexpr const char* kNotLeaderText = "this master is not the leader, or is still starting";
 
 }  // namespace
 
@@ -48,7 +48,7 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     Duration pause = milliseconds(1);
     if (leads()) {
       const bool is_first = !thread_;
-      if (thread_ || !owner_.ready_ || survey_.finds_remains()) pass_news();
+      if (thread_ || !owner_.ready_ || survey_.may_have_leftovers()) send_cluster_update();
       const Duration spent = is_first && thread_ ? Duration{} : reactor_.clock().now() - begun;
       pause = std::clamp(spent * kPausePerSurvey, thread_ ? kSurveyPause : kIdleSurveyPause,
                          kIdleSurveyPause * 2);
@@ -58,31 +58,33 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
 
   // Returns the reason why no change can be accepted now, or an empty string if changes are
   // accepted.
-  [[nodiscard]] std::string obstacle() const {
-    return changes_.size() >= kWaitingMax ? "too many service changes are waiting" : trouble_;
+  [[nodiscard]] std::string wait_reason() const {
+    return changes_.size() >= kWaitingMax ? "too many service changes are waiting" : write_error_;
   }
 
   void change(NamespaceChange change, std::function<void(ChangeOutcome)> done) {
-    pass_news();
+    send_cluster_update();
     if (change.adoption) change.adoption->state = unshared_copy(change.adoption->state);
     const auto view = owner_.views_.find(change.name);
     auto order = std::make_shared<NamespaceOrder>(NamespaceOrder{++tickets_, std::move(change)});
-    survey_.complete(*order, view == owner_.views_.end() ? "" : view->second->framework_id);
+    survey_.fill_order(*order, view == owner_.views_.end() ? "" : view->second->framework_id);
     changes_[tickets_] = std::move(done);
-    thread_->post([order](NamespaceScheduler& all) { all.order(std::move(*order)); });
+    thread_->post([order](NamespaceScheduler& all) { all.submit(std::move(*order)); });
   }
 
   void copy(const std::string& name, const std::set<std::string>& only,
             std::function<void(Result<NamespaceCopy>)> done) {
     copies_[++tickets_] = std::move(done);
-    auto made = std::make_shared<NamespaceCopy>();
-    auto answer = guarded(
-        [this, made, ticket = tickets_] { copies_.extract(ticket).mapped()(std::move(*made)); });
-    if (!thread_) return reactor_.post(std::move(answer));
-    thread_->post([&reactor = reactor_, name, only, made, answer](const NamespaceScheduler& all) {
-      *made = all.copy(name, only);
-      reactor.post(answer);
+    auto state_copy = std::make_shared<NamespaceCopy>();
+    auto answer = guarded([this, state_copy, ticket = tickets_] {
+      copies_.extract(ticket).mapped()(std::move(*state_copy));
     });
+    if (!thread_) return reactor_.post(std::move(answer));
+    thread_->post(
+        [&reactor = reactor_, name, only, state_copy, answer](const NamespaceScheduler& all) {
+          *state_copy = all.copy(name, only);
+          reactor.post(answer);
+        });
   }
 
   void set_listings(const std::string& name, ListingProgress progress) {
@@ -94,10 +96,10 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
 
   // Passes news of the private network to the namespaces at once. Instances wait for this news, and
   // in a large cluster the next survey can be far off.
-  void pass_network_news() {
+  void send_network_update() {
     if (!thread_) return;
-    thread_->post([news = ClusterNews{.network = options_.network.take_news()}](
-                      NamespaceScheduler& all) { all.hear(news); });
+    thread_->post([update = ClusterUpdate{.network = options_.network.take_update()}](
+                      NamespaceScheduler& all) { all.receive(update); });
   }
 
   void pass_answer(NodeId from, std::string_view bytes, bool is_about_paths) {
@@ -105,13 +107,13 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     if (!thread_ || agent == nullptr) return;
     thread_->post(
         [answer = DataMessage{to_string(options_.master.agents()[*agent].id), std::string(bytes),
-                              is_about_paths}](NamespaceScheduler& all) { all.hear(answer); });
+                              is_about_paths}](NamespaceScheduler& all) { all.receive(answer); });
   }
 
   void end() {
-    give_up_changes(kLeadsNoNamespaces);
+    abandon_changes(kNotLeaderText);
     for (auto& one : copies_)
-      reactor_.post([done = std::move(one.second)] { done(refuse(kLeadsNoNamespaces)); });
+      reactor_.post([done = std::move(one.second)] { done(refuse(kNotLeaderText)); });
   }
 
  private:
@@ -123,21 +125,22 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     };
   }
 
-  void pass_news() {
-    ClusterNews news = survey_.news(options_.record_writes());
-    news.network = options_.network.take_news();
+  void send_cluster_update() {
+    ClusterUpdate update = survey_.take_update(options_.record_writes());
+    update.network = options_.network.take_update();
     if (auto abilities = options_.reports.abilities(); abilities != abilities_)
-      news.abilities = abilities_ = std::move(abilities);
+      update.abilities = abilities_ = std::move(abilities);
     if (auto limits = options_.reports.quota_limits(); limits != quota_limits_)
-      news.quota_limits = quota_limits_ = std::move(limits);
+      update.quota_limits = quota_limits_ = std::move(limits);
     if (auto all = options_.accounts != nullptr ? options_.accounts->get() : nullptr;
         all != accounts_) {
       accounts_ = std::move(all);
-      news.owners = NamespaceOwners::of(accounts_.get());
+      update.owners = NamespaceOwners::of(accounts_.get());
     }
     if (thread_) {
-      if (!news.empty())
-        thread_->post([news = std::move(news)](NamespaceScheduler& all) { all.hear(news); });
+      if (!update.empty())
+        thread_->post(
+            [update = std::move(update)](NamespaceScheduler& all) { all.receive(update); });
       return;
     }
     const auto pass = [&reactor = reactor_, weak = weak_from_this()](NamespaceBatch batch) {
@@ -145,24 +148,25 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
         if (const auto tenure = weak.lock()) tenure->store(shared);
       });
     };
-    const MasterOptions& terms = options_.master.options();
+    const MasterOptions& master_options = options_.master.options();
     thread_ = std::make_unique<SchedulerThread>(
-        NamespaceScheduler::Options{key_,
-                                    terms.preemption.enabled,
-                                    pass,
-                                    {terms.agent_ping_interval * terms.agent_pings_missed_max,
-                                     terms.agent_reregister_timeout},
-                                    options_.network.terms().range},
-        std::exchange(entries_, {}), std::move(news));
+        NamespaceScheduler::Options{
+            key_,
+            master_options.preemption.enabled,
+            pass,
+            {master_options.agent_ping_interval * master_options.agent_pings_missed_max,
+             master_options.agent_reregister_timeout},
+            options_.network.terms().range},
+        std::exchange(entries_, {}), std::move(update));
   }
 
   void store(const std::shared_ptr<NamespaceBatch>& batch) {
-    if (batch->entries.empty()) return act_on(*batch);
+    if (batch->entries.empty()) return apply_batch(*batch);
     const auto stored = std::make_shared<Result<void>>();
     const auto go_on = [this, batch, stored] {
-      if (!*stored) note_trouble(stored->error().message);
-      if (!options_.goes_on(stored->has_value())) return;
-      if (*stored) return act_on(*batch);
+      if (!*stored) on_write_failed(stored->error().message);
+      if (!options_.should_continue(stored->has_value())) return;
+      if (*stored) return apply_batch(*batch);
       reactor_.after(kEntriesRetryPause, guarded([this, batch] { store(batch); }));
     };
     reactor_.run_in_background(
@@ -170,22 +174,22 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
         [put = put_, batch, stored] { *stored = put(batch->entries); }, guarded(go_on));
   }
 
-  void note_trouble(const std::string& why) {
-    if (!trouble_.empty()) return;
-    trouble_ = "service management is paused because the registry cannot be written: " + why;
+  void on_write_failed(const std::string& why) {
+    if (!write_error_.empty()) return;
+    write_error_ = "service management is paused because the registry cannot be written: " + why;
     options_.log.write(LogLevel::Error, "namespaces_not_stored", {{"why", why}});
-    give_up_changes(trouble_);
-    NamespaceViews troubled = untroubled_ = owner_.views_;
+    abandon_changes(write_error_);
+    NamespaceViews troubled = views_before_error_ = owner_.views_;
     for (auto& [name, view] : troubled) {
       NamespaceView next = *view;
       next.revision += ".stuck";
-      next.problems.push_back(trouble_);
+      next.problems.push_back(write_error_);
       view = std::make_shared<const NamespaceView>(std::move(next));
     }
     if (owner_.ready_) owner_.publish(troubled);
   }
 
-  void give_up_changes(const std::string& why) {
+  void abandon_changes(const std::string& why) {
     for (auto& one : std::exchange(changes_, {})) {
       reactor_.post([done = std::move(one.second), why] {
         done({ChangeOutcome::Kind::Unavailable, why});
@@ -199,12 +203,12 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     reactor_.after(pause, guarded([this, framework, longer] { tear_down(framework, longer); }));
   }
 
-  void act_on(NamespaceBatch& batch) {
-    thread_->post([](NamespaceScheduler& all) { all.confirm(); });
-    trouble_.clear();
-    batch.views.merge(std::exchange(untroubled_, {}));
+  void apply_batch(NamespaceBatch& batch) {
+    thread_->post([](NamespaceScheduler& all) { all.confirm_batch(); });
+    write_error_.clear();
+    batch.views.merge(std::exchange(views_before_error_, {}));
     // Update the network before sending the launches, because new instances need their addresses.
-    options_.network.follow(batch.views);
+    options_.network.apply_views(batch.views);
     for (const DataMessage& order : batch.orders) {
       const Slot slot = options_.master.agents().find(api::agent_id(order.agent));
       if (slot != kNoSlot)
@@ -236,12 +240,13 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
   std::uint64_t tickets_ = 0;
   std::map<std::uint64_t, std::function<void(ChangeOutcome)>> changes_;
   std::map<std::uint64_t, std::function<void(Result<NamespaceCopy>)>> copies_;
-  std::string trouble_;
-  NamespaceViews untroubled_;
+  std::string write_error_;
+  NamespaceViews views_before_error_;
   LocalSubscriptions subscriptions_{
       reactor_, options_.endpoint, options_.drain_timeout,
       [this](std::vector<SubscriptionEvent> events) {
-        thread_->post([events = std::move(events)](NamespaceScheduler& all) { all.hear(events); });
+        thread_->post(
+            [events = std::move(events)](NamespaceScheduler& all) { all.receive(events); });
       }};
   // The accounts from which the owners last sent to the namespaces' thread were computed.
   std::shared_ptr<const accounts::Accounts> accounts_;
@@ -250,7 +255,7 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
 
 MasterNamespaces::MasterNamespaces(Options options) : options_(std::move(options)) {
   options_.network.on_routed([this] {
-    if (tenure_) tenure_->pass_network_news();
+    if (tenure_) tenure_->send_network_update();
   });
   for (const auto topic : {SideMessages::Topic::Data, SideMessages::Topic::Paths}) {
     options_.side.set_master_listener(topic, [this, topic](NodeId agent, std::string_view bytes) {
@@ -283,7 +288,7 @@ void MasterNamespaces::begin(RegistryContent& content, Put put, SecretsKey key) 
   tenure_ = std::make_shared<Tenure>(*this, content.identity.epoch, std::move(own), std::move(put),
                                      std::move(key));
   options_.network.begin();
-  if (ready_) options_.network.follow({});
+  if (ready_) options_.network.apply_views({});
   tenure_->watch_cluster();
   publish({});
 }
@@ -319,18 +324,18 @@ void MasterNamespaces::publish(const NamespaceViews& changed) {
 }
 
 void MasterNamespaces::change(NamespaceChange change, std::function<void(ChangeOutcome)> done) {
-  const std::string obstacle =
-      ready_ && tenure_->leads() ? tenure_->obstacle() : kLeadsNoNamespaces;
-  if (obstacle.empty()) return tenure_->change(std::move(change), std::move(done));
-  options_.reactor.post([done = std::move(done), obstacle] {
-    done({ChangeOutcome::Kind::Unavailable, obstacle});
+  const std::string wait_reason =
+      ready_ && tenure_->leads() ? tenure_->wait_reason() : kNotLeaderText;
+  if (wait_reason.empty()) return tenure_->change(std::move(change), std::move(done));
+  options_.reactor.post([done = std::move(done), wait_reason] {
+    done({ChangeOutcome::Kind::Unavailable, wait_reason});
   });
 }
 
 void MasterNamespaces::copy(const std::string& name, const std::set<std::string>& only,
                             std::function<void(Result<NamespaceCopy>)> done) {
   if (ready_) return tenure_->copy(name, only, std::move(done));
-  options_.reactor.post([done = std::move(done)] { done(refuse(kLeadsNoNamespaces)); });
+  options_.reactor.post([done = std::move(done)] { done(refuse(kNotLeaderText)); });
 }
 
 void MasterNamespaces::set_listings(const std::string& name, ListingProgress progress) {

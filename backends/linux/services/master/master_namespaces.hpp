@@ -41,7 +41,7 @@ class MasterNamespaces final : public ClusterServices {
     std::function<std::uint64_t()> record_writes;
     // Called after each write to the registry, with true if the write has succeeded. Returns false
     // if the master has resigned.
-    std::function<bool(bool written)> goes_on;
+    std::function<bool(bool written)> should_continue;
     MasterNetwork& network;
     SideMessages& side;
     AgentReports& reports;

@@ -35,11 +35,11 @@ std::vector<services::Endpoint> endpoints_of(const std::vector<std::string>& add
   return {all.begin(), all.end()};
 }
 
-std::uint64_t word_in_tables(AgentId agent) {
+std::uint64_t id_in_tables(AgentId agent) {
   return api::FrameworkCodec::agent_id_of(to_string(agent)).word();
 }
 
-std::string obstacle_in(const services::NetworkReport& report, const AgentInfo& agent) {
+std::string problem_in(const services::NetworkReport& report, const AgentInfo& agent) {
   std::string why = report.problem.empty() ? report.failure : report.problem;
   if (why.empty() && services::parse_ip(agent.ip.view()) == 0)
     why = "its agent has no IPv4 address";
@@ -52,7 +52,7 @@ MasterNetwork::MasterNetwork(Options options) : options_(std::move(options)) {
   options_.reactor.after(kNetworkTick, [this] { tick(); });
 }
 
-void MasterNetwork::hear(Channel channel, std::string_view report) {
+void MasterNetwork::receive_report(Channel channel, std::string_view report) {
   auto read = services::read_network_report(report);
   if (!read || channel.nodes.empty()) return;
   const Link link = channel.nodes.front().value;
@@ -60,7 +60,7 @@ void MasterNetwork::hear(Channel channel, std::string_view report) {
   if (process.channel.session != channel.session) drop(link, process);
   process.channel = std::move(channel);
   process.report = *std::move(read);
-  untold_.insert(link);
+  unapplied_reports_.insert(link);
   flush_soon();
 }
 
@@ -69,33 +69,33 @@ void MasterNetwork::begin() {
   agents_.clear();
   for (const auto& [id, agent] : options_.master.registry().agents()) agents_.insert(id);
   std::set<std::uint64_t> expected;
-  for (const AgentId id : agents_) expected.insert(word_in_tables(id));
+  for (const AgentId id : agents_) expected.insert(id_in_tables(id));
   for (const auto& [since, id] : options_.master.registry().unreachable())
-    expected.erase(word_in_tables(id));
+    expected.erase(id_in_tables(id));
   tables_->expect(std::move(expected));
-  for (const auto& [link, process] : processes_) untold_.insert(link);
+  for (const auto& [link, process] : processes_) unapplied_reports_.insert(link);
   flush_soon();
 }
 
 void MasterNetwork::end() {
   for (auto& [link, process] : processes_) drop(link, process);
   tables_.reset();
-  follows_ = false;
+  has_views_ = false;
   spaces_.clear();
   kept_.clear();
-  news_ = {};
+  update_ = {};
   problems_.clear();
   daemons_.clear();
 }
 
-void MasterNetwork::follow(const NamespaceViews& changed) {
+void MasterNetwork::apply_views(const NamespaceViews& changed) {
   if (!tables_) return;
   for (const auto& [name, view] : changed) {
     auto before = std::move(spaces_[name]);
     spaces_.erase(name);
     kept_.erase(name);
-    if (view && !view->whole) kept_.insert(name);
-    for (std::size_t i = 0; view && view->whole && i < view->services.size(); ++i) {
+    if (view && !view->intact) kept_.insert(name);
+    for (std::size_t i = 0; view && view->intact && i < view->services.size(); ++i) {
       const services::NetworkTables::Entry& entry = view->services[i]->network;
       if (!entry) continue;
       auto known = before.extract(entry->service);
@@ -105,7 +105,7 @@ void MasterNetwork::follow(const NamespaceViews& changed) {
     for (const auto& [service, entry] : before) tables_->remove(entry->key());
   }
   tables_->set_kept_namespaces(kept_);
-  if (!std::exchange(follows_, true) && spaces_.empty()) tables_->expect({});
+  if (!std::exchange(has_views_, true) && spaces_.empty()) tables_->expect({});
   flush();
 }
 
@@ -126,11 +126,11 @@ void MasterNetwork::note_ports(Link link, Process& process, std::vector<std::uin
   for (const std::uint32_t port : before) port_users_[port].erase(link);
   for (const std::uint32_t port : process.used_ports) {
     port_users_[port].insert(link);
-    news_.used_ports[port] = process.hostname;
+    update_.used_ports[port] = process.hostname;
   }
   for (const std::uint32_t port : before) {
     const std::set<Link>& users = port_users_[port];
-    news_.used_ports[port] = users.empty() ? "" : processes_.at(*users.begin()).hostname;
+    update_.used_ports[port] = users.empty() ? "" : processes_.at(*users.begin()).hostname;
     if (users.empty()) port_users_.erase(port);
   }
 }
@@ -138,10 +138,10 @@ void MasterNetwork::note_ports(Link link, Process& process, std::vector<std::uin
 // Passes the latest report of a process to the tables. An agent sends its first report before it
 // has registered and has an id, so the report is retried until all agents of the process are
 // registered.
-void MasterNetwork::tell(Link link, Process& process) {
+void MasterNetwork::apply_report(Link link, Process& process) {
   const std::vector<const AgentRecord*> agents = agents_of(process);
   if (agents.size() < process.channel.nodes.size() && process.channel.is_open())
-    untold_.insert(link);
+    unapplied_reports_.insert(link);
   if (agents.empty()) return;
   const AgentInfo& info = *agents.front()->info;
   process.hostname = info.hostname.str();
@@ -150,12 +150,12 @@ void MasterNetwork::tell(Link link, Process& process) {
       .hostname = process.hostname,
       .endpoint = {services::parse_ip(info.ip.view()),
                    static_cast<std::uint16_t>(std::atoi(info.port.str().c_str()))}};
-  const std::string obstacle = obstacle_in(process.report, info);
+  const std::string problem = problem_in(process.report, info);
   for (const AgentRecord* const agent : agents) {
     const std::string id = to_string(agent->id);
-    sender.agents.push_back(word_in_tables(agent->id));
+    sender.agents.push_back(id_in_tables(agent->id));
     agents_.insert(agent->id);
-    news_.obstacles[id] = obstacle;
+    update_.agent_problems[id] = problem;
   }
   if (sender.endpoint.ip == 0) return;
   tables_->on_report(sender, process.report);
@@ -178,34 +178,34 @@ void MasterNetwork::flush_soon() {
 
 void MasterNetwork::flush() {
   if (!tables_) return;
-  for (const Link link : std::exchange(untold_, {})) {
+  for (const Link link : std::exchange(unapplied_reports_, {})) {
     if (const auto process = processes_.find(link); process != processes_.end())
-      tell(link, process->second);
+      apply_report(link, process->second);
   }
-  if (!untold_.empty() && !std::exchange(flushing_, true)) {
+  if (!unapplied_reports_.empty() && !std::exchange(flushing_, true)) {
     options_.reactor.after(kRegistrationPoll, [this] {
       flushing_ = false;
       flush();
     });
   }
-  if (!follows_) return;
+  if (!has_views_) return;
   if (!spaces_.empty() || !kept_.empty()) look_up_daemons();
   for (const services::NetworkTables::Delivery& delivery : tables_->take_updates(now())) {
     delivery.encode(
         [this](Link link, const std::string& bytes) { processes_.at(link).channel.send(bytes); });
   }
-  const std::size_t known = news_.routed.size();
-  for (auto& entry : tables_->take_routed(now())) news_.routed.push_back(std::move(entry));
-  if (news_.routed.size() > known && hurry_) hurry_();
+  const std::size_t known = update_.routed.size();
+  for (auto& entry : tables_->take_routed(now())) update_.routed.push_back(std::move(entry));
+  if (update_.routed.size() > known && on_routed_) on_routed_();
   if (tables_->has_updates()) flush_soon();
 }
 
-void MasterNetwork::review_agents() {
+void MasterNetwork::reconcile_agents() {
   const auto& table = options_.master.agents();
   const bool expects_agents = tables_->expects_agents(now());
   std::erase_if(agents_, [&](AgentId agent) {
     if (options_.master.registry().agent(agent) == nullptr) {
-      tables_->remove_agent(word_in_tables(agent));
+      tables_->remove_agent(id_in_tables(agent));
       return true;
     }
     // Stop waiting for a registered agent that has sent no report. It runs a release without the
@@ -213,7 +213,7 @@ void MasterNetwork::review_agents() {
     const Slot slot = expects_agents ? table.find(agent) : kNoSlot;
     if (slot != kNoSlot && table[slot].state == AgentState::Registered &&
         !processes_.contains(table[slot].node.value))
-      tables_->stop_expecting(word_in_tables(agent));
+      tables_->stop_expecting(id_in_tables(agent));
     return false;
   });
 }
@@ -244,12 +244,13 @@ void MasterNetwork::tick() {
     drop(link, process);
     next = processes_.erase(next);
   }
-  if (tables_ && !spaces_.empty()) review_agents();
+  if (tables_ && !spaces_.empty()) reconcile_agents();
   flush();
   if (!tables_ || spaces_.empty()) return;
-  if (auto found = tables_->problems(now()); found != problems_) news_.problems = problems_ = found;
+  if (auto found = tables_->problems(now()); found != problems_)
+    update_.problems = problems_ = found;
 }
 
-NetworkNews MasterNetwork::take_news() { return std::exchange(news_, {}); }
+NetworkChange MasterNetwork::take_update() { return std::exchange(update_, {}); }
 
 }  // namespace meseta

@@ -40,17 +40,17 @@ class MasterNetwork {
   // The object must stay alive for as long as the reactor runs.
   explicit MasterNetwork(Options options);
 
-  void hear(Channel channel, std::string_view report);
+  void receive_report(Channel channel, std::string_view report);
 
   // Call begin() when the master is elected, and end() when it steps down. Routing tables are sent
-  // only after the first follow(), which must contain the views of all namespaces.
+  // only after the first apply_views(), which must contain the views of all namespaces.
   void begin();
   void end();
-  void follow(const NamespaceViews& changed);
-  [[nodiscard]] NetworkNews take_news();
-  // Sets a callback that is called when agents have started to route new entries, which take_news()
-  // then returns.
-  void on_routed(std::function<void()> hurry) { hurry_ = std::move(hurry); }
+  void apply_views(const NamespaceViews& changed);
+  [[nodiscard]] NetworkChange take_update();
+  // Sets a callback that is called when agents have started to route new entries, which
+  // take_update() then returns.
+  void on_routed(std::function<void()> hurry) { on_routed_ = std::move(hurry); }
 
   [[nodiscard]] const services::NetworkSettings& terms() const { return options_.terms; }
 
@@ -60,33 +60,33 @@ class MasterNetwork {
     Channel channel;
     services::NetworkReport report;
     std::string hostname = {};
-    // The published ports that other programs use on this machine, as last put into `news_`.
+    // The published ports that other programs use on this machine, as last put into `update_`.
     std::vector<std::uint32_t> used_ports = {};
   };
 
   void tick();
   void flush_soon();
   void flush();
-  void tell(Link link, Process& process);
+  void apply_report(Link link, Process& process);
   void note_ports(Link link, Process& process, std::vector<std::uint32_t> ports);
   void drop(Link link, Process& process);
   void look_up_daemons();
-  void review_agents();
+  void reconcile_agents();
   [[nodiscard]] std::vector<const AgentRecord*> agents_of(const Process& process) const;
   [[nodiscard]] Time now() const { return options_.reactor.clock().now(); }
 
   Options options_;
-  std::function<void()> hurry_;
+  std::function<void()> on_routed_;
   // The processes that run agents, keyed by the node of their first agent.
   std::map<Link, Process> processes_;
-  std::set<Link> untold_;
+  std::set<Link> unapplied_reports_;
   std::set<AgentId> agents_;  // The agents that may appear in the tables of the routers.
   std::optional<services::NetworkTables> tables_;
-  bool follows_ = false;
+  bool has_views_ = false;
   std::map<std::string, std::map<std::string, services::NetworkTables::Entry>> spaces_;
   std::set<std::string> kept_;
   std::map<std::uint32_t, std::set<Link>> port_users_;
-  NetworkNews news_;
+  NetworkChange update_;
   std::vector<std::string> problems_;
   // The addresses of the masters and the store for which the latest DNS lookup was started.
   std::vector<std::string> daemons_;

@@ -68,14 +68,14 @@ bool NamespaceAccess::may_change() const {
 
 bool NamespaceAccess::may_see() const { return may_change() || is_granted(Action::ViewNamespaces); }
 
-Result<void> NamespaceAccess::need(Action action, const std::string& object,
-                                   const std::string& service, const std::string& deed) const {
+Result<void> NamespaceAccess::require(Action action, const std::string& object,
+                                      const std::string& service, const std::string& deed) const {
   for (const std::string* const who : {&parties_.caller, &parties_.owner}) {
     if (authorizer_.permits({.principal = unless_empty(*who)}, action,
                             {.value = unless_empty(object)})) {
       continue;
     }
-    if (parties_.rights && parties_.rights->by_flag)
+    if (parties_.rights && parties_.rights->from_teams_flag)
       return refuse(service + ": --teams or an ACL does not let '" + *who + "' " + deed);
     if (parties_.rights) return refuse(service + ": the account " + *who + " may not " + deed);
     return refuse(service + ": the ACL " + std::string(name_of(action)) + " does not let " +
@@ -85,22 +85,24 @@ Result<void> NamespaceAccess::need(Action action, const std::string& object,
   return {};
 }
 
-Result<void> NamespaceAccess::need_role(const std::string& service, const std::string& role) const {
-  return need(Action::RegisterFrameworks, role, service, "use the role '" + role + "'");
+Result<void> NamespaceAccess::require_role(const std::string& service,
+                                           const std::string& role) const {
+  return require(Action::RegisterFrameworks, role, service, "use the role '" + role + "'");
 }
 
 Result<void> NamespaceAccess::check_task(const std::string& service, const services::TaskSpec& task,
                                          std::span<const services::PublishedPort> ports) const {
   const auto run_as = [&](const std::string& named, const std::string& image) {
     if (named.empty() && !image.empty()) {
-      return need(Action::RunTasks, "root", service,
-                  "run tasks as 'root', which is required to run as the image's user; set `user` "
-                  "in the file");
+      return require(
+          Action::RunTasks, "root", service,
+          "run tasks as 'root', which is required to run as the image's user; set `user` "
+          "in the file");
     }
     const std::string& user = named.empty() ? parties_.user : named;
-    return need(Action::RunTasks, user, service, "run tasks as '" + user + "'");
+    return require(Action::RunTasks, user, service, "run tasks as '" + user + "'");
   };
-  TRY(need_role(service, task.role));
+  TRY(require_role(service, task.role));
   if (parties_.rights) {
     accounts::TaskAccess access = accounts::access_of(task, parties_.user);
     for (const services::PublishedPort& one : ports)
@@ -115,14 +117,14 @@ Result<void> NamespaceAccess::check_task(const std::string& service, const servi
   }
   if (task.data.empty()) return {};
   const std::string role = " for the role '" + task.role + "'";
-  TRY(need(Action::ReserveResources, task.role, service, "reserve disk" + role));
-  return need(Action::CreateVolumes, task.role, service, "create volumes" + role);
+  TRY(require(Action::ReserveResources, task.role, service, "reserve disk" + role));
+  return require(Action::CreateVolumes, task.role, service, "create volumes" + role);
 }
 
-void NamespaceAccess::leave_out_ungranted(services::Stack& stack) const {
+void NamespaceAccess::drop_denied_sysctls(services::Stack& stack) const {
   if (stack.project.empty() || !parties_.rights) return;
   for (services::ServiceSpec& spec : stack.services)
-    accounts::leave_out_ungranted_sysctls(*parties_.rights, spec);
+    accounts::drop_ungranted_sysctls(*parties_.rights, spec);
 }
 
 std::vector<std::string> NamespaceAccess::unagreed_names(const std::string& service,
@@ -157,9 +159,9 @@ Result<void> NamespaceAccess::check_subject(services::Change::Kind kind, std::ui
   // Moves and imports also need the right to destroy volumes, because a failed copy is destroyed.
   if (kind == Asked::DeleteData || kind == Asked::ForgetData || kind == Asked::MoveData ||
       kind == Asked::ImportData) {
-    TRY(need_role(name, service.target.task.role));
-    TRY(need(Action::DestroyVolumes, parties_.owner, name, "destroy its volumes"));
-    return need(Action::UnreserveResources, parties_.owner, name, "unreserve its disk");
+    TRY(require_role(name, service.target.task.role));
+    TRY(require(Action::DestroyVolumes, parties_.owner, name, "destroy its volumes"));
+    return require(Action::UnreserveResources, parties_.owner, name, "unreserve its disk");
   }
   if (kind != Asked::Rollback) return check_task(name, service.target.task);
   if (version == 0) {
@@ -179,8 +181,8 @@ Result<void> NamespaceAccess::check(const services::Change& change,
     const services::Service* const known = state.find(spec.name);
     if (known != nullptr && !known->volumes.empty() &&
         known->target.task.data.megabytes < spec.task.data.megabytes)
-      TRY(need(Action::ResizeVolumes, spec.task.role, spec.name,
-               "resize volumes of the role '" + spec.task.role + "'"));
+      TRY(require(Action::ResizeVolumes, spec.task.role, spec.name,
+                  "resize volumes of the role '" + spec.task.role + "'"));
     subjects.push_back({.name = spec.name});
   }
   if (subjects.empty()) {
@@ -198,8 +200,8 @@ Result<void> NamespaceAccess::check(const services::Change& change,
     const services::Service* const service = state.find(subject.name);
     if (service != nullptr) TRY(check_subject(change.kind, subject.version, *service));
     if (service != nullptr && subject.archive.megabytes > 0)
-      TRY(need(Action::ResizeVolumes, service->target.task.role, subject.name,
-               "resize volumes of the role '" + service->target.task.role + "'"));
+      TRY(require(Action::ResizeVolumes, service->target.task.role, subject.name,
+                  "resize volumes of the role '" + service->target.task.role + "'"));
   }
   const bool starts =
       change.kind == services::Change::Kind::Up || change.kind == services::Change::Kind::Restart;

@@ -37,7 +37,7 @@ class NamespaceAccess {
   [[nodiscard]] bool may_change() const;
   // Removes the sysctls from a Compose project that the caller may not set and that the project can
   // run without.
-  void leave_out_ungranted(services::Stack& stack) const;
+  void drop_denied_sysctls(services::Stack& stack) const;
   // Returns the value of Terms::pending_consent after this caller changes the service's terms from
   // `present` to `next`. See name_consent.hpp.
   [[nodiscard]] std::vector<std::string> unagreed_names(const std::string& service,
@@ -52,11 +52,14 @@ class NamespaceAccess {
   [[nodiscard]] Result<void> check_running(const services::Service& service) const;
 
  private:
-  [[nodiscard]] bool has_account() const { return parties_.rights && !parties_.rights->by_flag; }
+  [[nodiscard]] bool has_account() const {
+    return parties_.rights && !parties_.rights->from_teams_flag;
+  }
   [[nodiscard]] bool is_granted(Action action) const;
-  [[nodiscard]] Result<void> need(Action action, const std::string& object,
-                                  const std::string& service, const std::string& deed) const;
-  [[nodiscard]] Result<void> need_role(const std::string& service, const std::string& role) const;
+  [[nodiscard]] Result<void> require(Action action, const std::string& object,
+                                     const std::string& service, const std::string& deed) const;
+  [[nodiscard]] Result<void> require_role(const std::string& service,
+                                          const std::string& role) const;
   [[nodiscard]] Result<void> check_task(const std::string& service, const services::TaskSpec& task,
                                         std::span<const services::PublishedPort> ports = {}) const;
   [[nodiscard]] Result<void> check_subject(services::Change::Kind kind, std::uint32_t version,

@@ -25,9 +25,9 @@ struct AnswerPiece {
 using AnswerPieces = std::deque<AnswerPiece>;
 
 // A JSON object that is written in parts. Each piece writes some of its keys.
-class PiecedAnswer {
+class ChunkedAnswer {
  public:
-  explicit PiecedAnswer(AnswerPieces pieces) : pieces_(std::move(pieces)) {
+  explicit ChunkedAnswer(AnswerPieces pieces) : pieces_(std::move(pieces)) {
     json_.open_object(JsonWriter::Shape::Flat);
     pieces_.emplace_back(&JsonWriter::close);
   }
@@ -55,9 +55,9 @@ class PiecedAnswer {
 
 HttpResponse answer_of_pieces(AnswerPieces pieces) {
   HttpResponse response = json_response("");
-  const auto answer = std::make_shared<PiecedAnswer>(std::move(pieces));
+  const auto answer = std::make_shared<ChunkedAnswer>(std::move(pieces));
   if (answer->append_to(response.body) == HttpPart::More) {
-    response.rest = [answer](std::string& text) { return answer->append_to(text); };
+    response.next_part = [answer](std::string& text) { return answer->append_to(text); };
   }
   return response;
 }

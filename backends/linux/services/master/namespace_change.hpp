@@ -41,16 +41,16 @@ struct NamespaceChange {
   std::optional<Adoption> adoption;
   // The teams that may not deploy in the namespace. A framework of such a team does not block the
   // namespace's name, even if the framework has that name.
-  std::set<std::string> outsiders = {};
+  std::set<std::string> excluded_teams = {};
 };
 
 struct ChangeOutcome {
   enum class Kind : std::uint8_t {
-    Done,     // The change is stored, and the views show it.
-    Refused,  // The change is invalid.
-    Unknown,  // There is no such namespace.
-    Stale,    // The namespace has a different owner or edition. The change must be checked again.
-    Taken,    // Another scheduler or namespace already uses the name.
+    Done,       // The change is stored, and the views show it.
+    Refused,    // The change is invalid.
+    Unknown,    // There is no such namespace.
+    Stale,      // The namespace has a different owner or edition. The change must be checked again.
+    NameTaken,  // Another scheduler or namespace already uses the name.
     // This master is not the leader, or is busy. The change may or may not have been applied.
     Unavailable,
   };

@@ -45,23 +45,22 @@ std::string journal_entry(const std::string& service) {
   return std::string(kJournalEntries) + service.substr(kNamespaceEntries.size());
 }
 
-auto flawed_entry(const std::string& name,
-                  const std::string& flaw = "is damaged; see `meseta registry restore`") {
+auto entry_error(const std::string& name,
+                 const std::string& flaw = "is damaged; see `meseta registry restore`") {
   return refuse("the registry entry " + name + " " + flaw);
 }
 
 Result<EntryBody> body_in(const RegistryEntries& entries, const std::string& name) {
   const auto found = entries.find(name);
-  if (found == entries.end())
-    return flawed_entry(name, "is missing; see `meseta registry restore`");
+  if (found == entries.end()) return entry_error(name, "is missing; see `meseta registry restore`");
   auto body = entry_body(found->second);
-  if (!body) return flawed_entry(name, body.error().message);
+  if (!body) return entry_error(name, body.error().message);
   return body;
 }
 
 }  // namespace
 
-bool NamespaceHead::seals(const services::TaskSpec& task) const {
+bool NamespaceHead::must_encrypt(const services::TaskSpec& task) const {
   const auto has_secret = [&](const auto& part) {
     return std::any_of(part.environment.begin(), part.environment.end(),
                        [&](const auto& one) { return one.secret || (adopted && !one.reference); });
@@ -170,7 +169,7 @@ class NamespaceEntries::Writer {
     const std::uint64_t next = tasks.empty() ? 1 : tasks.rbegin()->first + 1;
     const std::uint64_t number = is_new ? next : same->first;
     encoder_.put_word(number);
-    const bool seals = head_.seals(task);
+    const bool seals = head_.must_encrypt(task);
     if (!used_.insert(number).second || (!is_new && !gains_secrecy(same->second, task))) return;
     tasks[number] = {task, seals};
     const std::string name = task_entry(entry_, number);
@@ -183,7 +182,7 @@ class NamespaceEntries::Writer {
     const auto is_known = [](const auto& now, const auto& was) {
       return was.secret || !now.secret;
     };
-    return (head_.seals(task) && !stored.sealed) ||
+    return (head_.must_encrypt(task) && !stored.sealed) ||
            !std::ranges::includes(stored.task.sensitive.names, task.sensitive.names) ||
            !std::equal(task.environment.begin(), task.environment.end(),
                        stored.task.environment.begin(), is_known);
@@ -214,7 +213,7 @@ class NamespaceEntries::Reader {
     decoder_.feed((stored_.parts[entry_] = *body).bytes);
     services::Service::visit_fields(service, *this);
     TRY(result_);
-    if (!decoder_.done() || !entry_.ends_with("/" + service.name)) return flawed_entry(entry_);
+    if (!decoder_.done() || !entry_.ends_with("/" + service.name)) return entry_error(entry_);
     const auto journal = body_in(entries_, journal_entry(entry_));
     if (!journal || !decode_entry(*journal, service.journal)) service.journal = {};
     if (entries_.contains(journal_entry(entry_)))
@@ -223,14 +222,14 @@ class NamespaceEntries::Reader {
   }
 
   void operator()(const char* /*name*/, auto& value) {
-    if (goes_on()) take(value);
+    if (should_continue()) take(value);
   }
   void since(std::uint32_t since, const char* name, auto& value) {
     if (encoding_ >= since) (*this)(name, value);
   }
 
  private:
-  [[nodiscard]] bool goes_on() const { return result_ && decoder_.ok(); }
+  [[nodiscard]] bool should_continue() const { return result_ && decoder_.ok(); }
 
   template <class T>
   void take(T& value) {
@@ -245,11 +244,11 @@ class NamespaceEntries::Reader {
     if (decoder_.get_word() != 0) take(version.emplace());
   }
   void take(std::vector<services::PastVersion>& history) {
-    for (auto left = decoder_.get_word(); left > 0 && goes_on(); --left)
+    for (auto left = decoder_.get_word(); left > 0 && should_continue(); --left)
       take(history.emplace_back());
   }
   void take(std::vector<services::Instance>& instances) {
-    for (auto left = decoder_.get_word(); left > 0 && goes_on(); --left) {
+    for (auto left = decoder_.get_word(); left > 0 && should_continue(); --left) {
       result_ = read_instances(instances_entry(entry_, decoder_.get_word()), instances);
     }
   }
@@ -266,7 +265,7 @@ class NamespaceEntries::Reader {
     auto body = body_in(entries_, name);
     TRY(body);
     std::vector<services::Instance> group;
-    if (!decode_entry(*body, group)) return flawed_entry(name);
+    if (!decode_entry(*body, group)) return entry_error(name);
     for (services::Instance& one : group) instances.push_back(std::move(one));
     stored_.parts[name] = *std::move(body);
     return {};
@@ -291,7 +290,7 @@ class NamespaceEntries::Reader {
     const auto is_sealed = unseal(name, *body);
     TRY(is_sealed);
     stored.sealed = *is_sealed;
-    if (!decode_entry(*body, stored.task)) return flawed_entry(name);
+    if (!decode_entry(*body, stored.task)) return entry_error(name);
     return {};
   }
 
@@ -301,7 +300,7 @@ class NamespaceEntries::Reader {
     stored_.parts[name] = *body;
     const auto is_sealed = unseal(name, *body);
     TRY(is_sealed);
-    if (!decode_entry(*body, logins)) return flawed_entry(name);
+    if (!decode_entry(*body, logins)) return entry_error(name);
     if (*is_sealed) stored_.logins = logins;
     return {};
   }
@@ -321,7 +320,7 @@ Result<services::State> NamespaceEntries::load(const RegistryEntries& entries,
   const auto body = body_in(entries, root_);
   TRY(body);
   HeadEntry stored;
-  if (!decode_entry(*body, stored)) return flawed_entry(root_);
+  if (!decode_entry(*body, stored)) return entry_error(root_);
   head = stored.head;
   head_ = *body;
   services::State state{.launches = stored.launches, .gaps = stored.gaps};
@@ -333,7 +332,7 @@ Result<services::State> NamespaceEntries::load(const RegistryEntries& entries,
     TRY(reader.read(state.services.emplace_back()));
   }
   if (state.services.size() != stored.service_count) {
-    return flawed_entry(root_, "has the wrong number of services; see `meseta registry restore`");
+    return entry_error(root_, "has the wrong number of services; see `meseta registry restore`");
   }
   std::erase_if(others_, [&](const std::string& name) {
     if (name.starts_with(kJournalEntries))

@@ -37,7 +37,7 @@ struct NamespaceHead {
   std::string last_teams = {};
 
   // Returns true if the task must be stored encrypted.
-  [[nodiscard]] bool seals(const services::TaskSpec& task) const;
+  [[nodiscard]] bool must_encrypt(const services::TaskSpec& task) const;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

@@ -61,17 +61,17 @@ std::string unknown_users(const services::Change& change, const std::string& usu
 
 }  // namespace
 
-void NamespaceScheduler::order(NamespaceOrder order) {
+void NamespaceScheduler::submit(NamespaceOrder order) {
   const NamespaceChange& asked = order.change;
   const auto earlier = asked.check_only ? std::nullopt : answers_.find(asked);
-  ChangeOutcome outcome = earlier ? ChangeOutcome{.text = *earlier} : carry_out(order);
+  ChangeOutcome outcome = earlier ? ChangeOutcome{.text = *earlier} : execute(order);
   if (!earlier && !asked.check_only && outcome.kind == ChangeOutcome::Kind::Done) {
     answers_.add(asked, outcome.text, batch_.entries);
   }
   batch_.answers.emplace_back(order.ticket, std::move(outcome));
 }
 
-ChangeOutcome NamespaceScheduler::carry_out(NamespaceOrder& order) {
+ChangeOutcome NamespaceScheduler::execute(NamespaceOrder& order) {
   using Outcome = ChangeOutcome::Kind;
   const NamespaceChange& asked = order.change;
   const std::string named = "namespace '" + asked.name + "'";
@@ -92,21 +92,23 @@ ChangeOutcome NamespaceScheduler::carry_out(NamespaceOrder& order) {
     const std::string& id = asked.adoption->framework_id;
     if (!id.empty() && id == space.head().framework_id)
       return {.text = adoption_lines(space.state())};
-    return {Outcome::Taken, "the " + named + " already exists; choose another with --namespace"};
+    return {Outcome::NameTaken,
+            "the " + named + " already exists; choose another with --namespace"};
   }
-  if (!order.removed.empty() && order.removed == space.head().framework_id) space.note_teardown();
-  if (space.lock().empty()) {
+  if (!order.removed_id.empty() && order.removed_id == space.head().framework_id)
+    space.note_teardown();
+  if (space.lock_reason().empty()) {
     ChangeOutcome outcome = outcome_of_change(change(found->second, asked));
     if (outcome.kind == Outcome::Done && !asked.check_only) outcome.effects = space.state().effects;
     return outcome;
   }
   if (asked.change.kind != services::Change::Kind::Down || !asked.change.subjects.empty()) {
-    return {Outcome::Refused, "the " + named + " is locked: " + space.lock()};
+    return {Outcome::Refused, "the " + named + " is locked: " + space.lock_reason()};
   }
   if (!asked.check_only) {
     space.end(batch_);
     members_.erase(found);
-    rearranged_ = true;
+    orphans_stale_ = true;
   }
   return {.text = "all instances of the locked " + named + " are stopping; their data is kept\n"};
 }
@@ -144,11 +146,11 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
   NamespaceChange& asked = order.change;
   if (const auto valid = check_namespace(asked.name); !valid)
     return {Outcome::Refused, valid.error().message};
-  if (!order.rival.empty()) {
-    return {Outcome::Taken, "another scheduler runs '" + asked.name + "' as the framework " +
-                                order.rival +
-                                "; use the commands in its state folder, run `meseta handover` "
-                                "there, or choose another namespace"};
+  if (!order.conflicting_id.empty()) {
+    return {Outcome::NameTaken, "another scheduler runs '" + asked.name + "' as the framework " +
+                                    order.conflicting_id +
+                                    "; use the commands in its state folder, run `meseta handover` "
+                                    "there, or choose another namespace"};
   }
   if (members_.size() >= kNamespacesMax) {
     return {Outcome::Refused, "the cluster has " + std::to_string(kNamespacesMax) +
@@ -159,8 +161,9 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
   if (!head) return {Outcome::Refused, head.error().message};
   if (head->user.empty()) return {Outcome::Refused, "a new namespace needs a user"};
   if (has_volumes_of(head->volume_name, head->principal)) {
-    return {Outcome::Taken, "the volumes of another namespace of this principal are named after '" +
-                                head->volume_name + "'"};
+    return {Outcome::NameTaken,
+            "the volumes of another namespace of this principal are named after '" +
+                head->volume_name + "'"};
   }
   services::State state = asked.adoption ? std::move(asked.adoption->state) : services::State();
   auto lines = asked.adoption ? adoption_lines(state)
@@ -207,7 +210,7 @@ Result<void> NamespaceScheduler::check_published(const std::string& name,
   // state cannot tell which ports they are.
   std::string locked;
   for (const auto& [space, member] : members_) {
-    if (space != name && !member.space->lock().empty()) locked = space;
+    if (space != name && !member.space->lock_reason().empty()) locked = space;
     for (const services::Service& service : member.space->state().services) {
       for (const services::PublishedPort& port : service.terms.published)
         owners[port.key()] = space;
@@ -227,9 +230,9 @@ Result<void> NamespaceScheduler::check_published(const std::string& name,
                       "' is locked, as it may already publish that port; see `meseta ps -n " +
                       locked + "`");
       }
-      if (const std::string host = shared_.cluster.user_of(port); !host.empty())
+      if (const std::string host = shared_.cluster.host_using(port); !host.empty())
         return taken("a program on " + host + " uses it");
-      if (const std::string host = shared_.cluster.offerer_of(port); !host.empty())
+      if (const std::string host = shared_.cluster.host_offering(port); !host.empty())
         return taken(host + " offers it to tasks");
     }
   }
@@ -249,12 +252,13 @@ std::size_t NamespaceScheduler::task_bytes(const services::State& state) {
 Result<std::size_t> NamespaceScheduler::admit(const NamespaceHead& head,
                                               const services::State& state, std::size_t bytes) {
   for (const services::Service& service : state.services) {
-    if (const auto key = service.logins.empty() ? Result<void>() : shared_.key.provide(); !key) {
+    if (const auto key = service.logins.empty() ? Result<void>() : shared_.key.read_or_create();
+        !key) {
       return refuse("'" + service.name + "' has a registry login, which cannot be encrypted: " +
                     key.error().message + "; give all masters the same --secrets-key");
     }
     for (const services::TaskSpec* const task : tasks_in(service)) {
-      const auto key = head.seals(*task) ? shared_.key.provide() : Result<void>();
+      const auto key = head.must_encrypt(*task) ? shared_.key.read_or_create() : Result<void>();
       if (key) continue;
       return refuse("'" + service.name + "' has " +
                     (head.adopted ? "variables that may be secrets" : "secrets") +

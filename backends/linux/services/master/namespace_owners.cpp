@@ -7,13 +7,14 @@ namespace meseta {
 NamespaceOwners NamespaceOwners::of(const accounts::Accounts* all) {
   constexpr std::size_t kDigestBytes = 32;
   if (all == nullptr) return {};
-  NamespaceOwners made{.has_accounts = true, .is_known = !all->all.empty()};
+  NamespaceOwners owners{.has_accounts = true, .is_known = !all->all.empty()};
   for (const auto& [name, account] : all->all) {
     if (account->rights.role != accounts::Role::Team) continue;
-    for (const std::string& space : account->rights.namespaces) made.teams[space] += name + "/";
+    for (const std::string& space : account->rights.namespaces) owners.teams[space] += name + "/";
   }
-  for (auto& [space, names] : made.teams) names = accounts::hash_of(names).substr(0, kDigestBytes);
-  return made;
+  for (auto& [space, names] : owners.teams)
+    names = accounts::hash_of(names).substr(0, kDigestBytes);
+  return owners;
 }
 
 std::string NamespaceOwners::teams_of(const std::string& space) const {

@@ -13,35 +13,37 @@ namespace meseta {
 class NamespaceScheduler::Link final : public MasterLink {
  public:
   Link(NamespaceScheduler& all, std::string subscribe, Listener listener, Duration pause)
-      : all_(all), number_(++all.subscriptions_), pause_(pause) {
+      : scheduler_(all), number_(++all.subscriptions_), pause_(pause) {
     all.listeners_[number_] = std::move(listener);
     add(SubscriptionCall::Kind::Subscribe, std::move(subscribe));
   }
   ~Link() override {
-    all_.listeners_.erase(number_);
+    scheduler_.listeners_.erase(number_);
     add(SubscriptionCall::Kind::Close, {});
   }
   Link(const Link&) = delete;
   Link& operator=(const Link&) = delete;
 
   void send(std::string call) override { add(SubscriptionCall::Kind::Other, std::move(call)); }
-  [[nodiscard]] bool idle() const override { return all_.batch_.calls.empty() && !all_.passing_; }
+  [[nodiscard]] bool idle() const override {
+    return scheduler_.batch_.calls.empty() && !scheduler_.passing_;
+  }
   [[nodiscard]] const api::PreemptionNotice& preemption() const override {
-    return all_.preemption_;
+    return scheduler_.preemption_;
   }
 
  private:
   void add(SubscriptionCall::Kind kind, std::string body) {
-    all_.batch_.calls.push_back({number_, kind, std::move(body), pause_});
+    scheduler_.batch_.calls.push_back({number_, kind, std::move(body), pause_});
   }
 
-  NamespaceScheduler& all_;
+  NamespaceScheduler& scheduler_;
   std::uint64_t number_;
   Duration pause_;
 };
 
 NamespaceScheduler::NamespaceScheduler(Reactor& reactor, Options options, RegistryEntries entries,
-                                       const ClusterNews& news)
+                                       const ClusterUpdate& update)
     : pass_(std::move(options.pass)),
       preemption_{.enabled = options.preemption},
       editions_(static_cast<std::uint64_t>(reactor.clock().now().ns)),
@@ -54,7 +56,7 @@ NamespaceScheduler::NamespaceScheduler(Reactor& reactor, Options options, Regist
   shared_.connect = [this](std::string subscribe, MasterLink::Listener listener, Duration pause) {
     return std::make_unique<Link>(*this, std::move(subscribe), std::move(listener), pause);
   };
-  shared_.cluster.apply(news, reactor.clock().now());
+  shared_.cluster.apply(update, reactor.clock().now());
   std::map<std::string, RegistryEntries> sorted;
   for (auto& [name, value] : entries) sorted[namespace_of_entry(name)][name] = std::move(value);
   sorted.erase("");
@@ -69,13 +71,13 @@ NamespaceScheduler::NamespaceScheduler(Reactor& reactor, Options options, Regist
     member.space->load(own);
     member.task_bytes = task_bytes(member.space->state());
   }
-  find_lost_ones();
+  recreate_lost_namespaces();
   reactor.after_turns([this] { pass_batch(); });
   tick();
 }
 
 NamespaceScheduler::Member& NamespaceScheduler::add(const std::string& name) {
-  rearranged_ = true;
+  orphans_stale_ = true;
   return members_[name] = {std::make_unique<HostedNamespace>(shared_, name), ++editions_};
 }
 
@@ -85,38 +87,38 @@ void NamespaceScheduler::mark_all(services::AddressPool& pool) const {
 
 void NamespaceScheduler::tick() {
   for (const auto& [name, member] : members_) member.space->tick();
-  shared_.reactor.turn();
+  shared_.reactor.schedule_turn();
   shared_.reactor.after(seconds(1), [this] { tick(); });
 }
 
-void NamespaceScheduler::hear(const ClusterNews& news) {
-  shared_.cluster.apply(news, shared_.reactor.clock().now());
-  for (const auto& [name, member] : members_) member.space->hear(news);
-  if (news.frameworks) find_lost_ones();
-  rearranged_ = rearranged_ || news.volumes;
+void NamespaceScheduler::receive(const ClusterUpdate& update) {
+  shared_.cluster.apply(update, shared_.reactor.clock().now());
+  for (const auto& [name, member] : members_) member.space->receive(update);
+  if (update.frameworks) recreate_lost_namespaces();
+  orphans_stale_ = orphans_stale_ || update.volumes;
 }
 
-void NamespaceScheduler::hear(const std::vector<SubscriptionEvent>& events) {
+void NamespaceScheduler::receive(const std::vector<SubscriptionEvent>& events) {
   for (const SubscriptionEvent& event : events) {
     const auto found = listeners_.find(event.subscription);
     if (found == listeners_.end()) continue;
     // Copy the callback, because calling it can erase the listener.
-    const auto tell = event.ends ? found->second.ended : found->second.received;
-    tell(event.text);
+    const auto callback = event.ends ? found->second.ended : found->second.received;
+    callback(event.text);
   }
 }
 
-void NamespaceScheduler::hear(const DataMessage& answer) {
+void NamespaceScheduler::receive(const DataMessage& answer) {
   const AgentId agent = api::FrameworkCodec::agent_id_of(answer.agent);
   if (answer.is_about_paths) {
     const auto paths = services::from_data_bytes<services::PathAnswer>(answer.bytes);
     const auto member = paths ? members_.find(paths->question.space) : members_.end();
-    if (member != members_.end()) member->second.space->hear(agent, *paths);
+    if (member != members_.end()) member->second.space->receive(agent, *paths);
     return;
   }
   const auto read = services::from_data_bytes<services::DataAnswer>(answer.bytes);
   if (!read) return;
-  for (const auto& [name, member] : members_) member.space->hear(agent, *read);
+  for (const auto& [name, member] : members_) member.space->receive(agent, *read);
 }
 
 void NamespaceScheduler::set_listings(const std::string& name, ListingProgress progress) {
@@ -147,7 +149,7 @@ NamespaceCopy NamespaceScheduler::copy(const std::string& name,
 
 // Recreates the namespace for each framework of a namespace that has tasks but no stored state. The
 // namespace then subscribes, so that users can see and stop its instances.
-void NamespaceScheduler::find_lost_ones() {
+void NamespaceScheduler::recreate_lost_namespaces() {
   for (const std::string& name : shared_.cluster.names()) {
     for (const SeenFramework* const one : shared_.cluster.frameworks(name)) {
       if (!one->has_tasks || members_.contains(name) || !check_namespace(name)) continue;
@@ -172,13 +174,14 @@ bool NamespaceScheduler::has_volumes_of(const std::string& name,
   });
 }
 
-void NamespaceScheduler::show_lone_volumes() {
-  auto before = std::exchange(lone_volumes_, {});
+void NamespaceScheduler::show_orphan_volumes() {
+  auto before = std::exchange(orphan_volumes_, {});
   for (const std::string& name : shared_.cluster.names()) {
-    if (members_.contains(name) || !check_namespace(name) || lone_volumes_.size() == kNamespacesMax)
+    if (members_.contains(name) || !check_namespace(name) ||
+        orphan_volumes_.size() == kNamespacesMax)
       continue;
     NamespaceView view{.name = name,
-                       .whole = false,
+                       .intact = false,
                        .problems = {"only its volumes are left; to use them again, run `meseta up` "
                                     "with their services files"}};
     for (const SeenVolume* const one : shared_.cluster.volumes(name)) {
@@ -187,8 +190,9 @@ void NamespaceScheduler::show_lone_volumes() {
       if (view.principal == one->principal) view.unknown_volumes.push_back(one->shown);
     }
     if (view.unknown_volumes.empty()) continue;
-    if (!batch_.views.contains(name)) lone_volumes_.insert(before.extract(name));
-    if (auto next = lone_volumes_[name].next(std::move(view))) batch_.views[name] = std::move(next);
+    if (!batch_.views.contains(name)) orphan_volumes_.insert(before.extract(name));
+    if (auto next = orphan_volumes_[name].build(std::move(view)))
+      batch_.views[name] = std::move(next);
   }
   for (const auto& [name, maker] : before) batch_.views.try_emplace(name);
 }
@@ -200,11 +204,11 @@ void NamespaceScheduler::pass_batch() {
     one.second.space->end(batch_);
     return true;
   });
-  if (std::exchange(rearranged_, false) || ended > 0) show_lone_volumes();
+  if (std::exchange(orphans_stale_, false) || ended > 0) show_orphan_volumes();
   if (std::exchange(passed_, true) && batch_.empty()) return;
   passing_ = true;
   pass_(std::exchange(batch_, {}));
-  if (ended > 0) find_lost_ones();
+  if (ended > 0) recreate_lost_namespaces();
 }
 
 }  // namespace meseta

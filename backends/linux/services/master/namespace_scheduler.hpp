@@ -1,7 +1,8 @@
 // NamespaceScheduler runs all namespaces of one leader, in a thread that is separate from the
 // master's.
 //
-//     turns ... --> batch --> the master stores it, then acts on it --> confirm() --> next batch
+//     turns ... --> batch --> the master stores it, then acts on it --> confirm_batch() --> next
+//     batch
 //
 // The policies keep running while a batch is being stored, so a slow store leads to larger batches,
 // not to more of them.
@@ -39,16 +40,16 @@ class NamespaceScheduler final : private services::AddressPool::Users {
   };
 
   NamespaceScheduler(Reactor& reactor, Options options, RegistryEntries entries,
-                     const ClusterNews& news);
+                     const ClusterUpdate& update);
 
-  void hear(const ClusterNews& news);
-  void hear(const std::vector<SubscriptionEvent>& events);
-  void hear(const DataMessage& answer);
-  void order(NamespaceOrder order);
+  void receive(const ClusterUpdate& update);
+  void receive(const std::vector<SubscriptionEvent>& events);
+  void receive(const DataMessage& answer);
+  void submit(NamespaceOrder order);
   void set_listings(const std::string& name, ListingProgress progress);
   [[nodiscard]] NamespaceCopy copy(const std::string& name,
                                    const std::set<std::string>& only) const;
-  void confirm() { passing_ = false; }
+  void confirm_batch() { passing_ = false; }
 
  private:
   class Link;
@@ -63,12 +64,12 @@ class NamespaceScheduler final : private services::AddressPool::Users {
   void mark_all(services::AddressPool& pool) const override;
   void tick();
   void pass_batch();
-  void find_lost_ones();
-  void show_lone_volumes();
+  void recreate_lost_namespaces();
+  void show_orphan_volumes();
   [[nodiscard]] bool has_volumes_of(const std::string& name, const std::string& principal) const;
 
   // The following functions are defined in namespace_orders.cpp.
-  [[nodiscard]] ChangeOutcome carry_out(NamespaceOrder& order);
+  [[nodiscard]] ChangeOutcome execute(NamespaceOrder& order);
   [[nodiscard]] ChangeOutcome create(NamespaceOrder& order);
   [[nodiscard]] Result<NamespaceHead> adopted_head(const NamespaceOrder& order) const;
   [[nodiscard]] Result<std::string> change(Member& member, const NamespaceChange& asked);
@@ -97,9 +98,9 @@ class NamespaceScheduler final : private services::AddressPool::Users {
   HostedNamespace::Shared shared_;
   std::map<std::string, Member> members_;
   // The views for names that still have volumes but no namespace, keyed by name.
-  std::map<std::string, ViewMaker> lone_volumes_;
-  // True if namespaces or volumes have changed since `lone_volumes_` was last updated.
-  bool rearranged_ = true;
+  std::map<std::string, ViewMaker> orphan_volumes_;
+  // True if namespaces or volumes have changed since `orphan_volumes_` was last updated.
+  bool orphans_stale_ = true;
 };
 
 }  // namespace meseta

@@ -73,7 +73,7 @@ struct NamespaceView {
   bool listed = true;
   // False if the namespace's state is lost, unreadable or on hold after a restore, as `problems`
   // explains. `services` may then be incomplete.
-  bool whole = true;
+  bool intact = true;
   std::vector<std::string> problems;
   std::vector<UnknownInstance> unknown_instances;
   std::vector<UnknownVolume> unknown_volumes;

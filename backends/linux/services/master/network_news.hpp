@@ -1,4 +1,4 @@
-// NetworkNews carries the changes in the private network to the namespaces' thread.
+// NetworkChange carries the changes in the private network to the namespaces' thread.
 #pragma once
 
 #include <cstdint>
@@ -14,10 +14,10 @@ namespace services {
 struct NetworkEntry;
 }
 
-struct NetworkNews {
+struct NetworkChange {
   // Maps an agent's id to the reason why the agent cannot use the private network. An empty reason
   // means that it can.
-  std::map<std::string, std::string> obstacles;
+  std::map<std::string, std::string> agent_problems;
   // Maps PublishedPort::key() to the hostname of a machine on which another program uses that port.
   // An empty hostname means that the port has become free on all machines.
   std::map<std::uint32_t, std::string> used_ports;
@@ -25,7 +25,7 @@ struct NetworkNews {
   std::vector<std::shared_ptr<const services::NetworkEntry>> routed;
 
   [[nodiscard]] bool empty() const {
-    return obstacles.empty() && used_ports.empty() && !problems && routed.empty();
+    return agent_problems.empty() && used_ports.empty() && !problems && routed.empty();
   }
 };
 

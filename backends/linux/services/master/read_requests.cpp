@@ -15,7 +15,7 @@ namespace meseta {
 namespace {
 
 constexpr std::size_t kWaitingReadersMax = 1024;
-constexpr unsigned kUsualWaitSeconds = 20;
+constexpr unsigned kDefaultWaitSeconds = 20;
 constexpr unsigned kWaitSecondsMax = 60;
 constexpr Duration kReadersReview = milliseconds(200);
 
@@ -33,7 +33,7 @@ Result<Duration> wait_of_query(const HttpRequest& request) {
     return refuse(name + ": expected true or false");
   }
   const std::string text = request.parameter("wait");
-  unsigned wait = kUsualWaitSeconds;
+  unsigned wait = kDefaultWaitSeconds;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), wait);
   if (text.empty() || (error == std::errc() && *end == '\0' && wait <= kWaitSecondsMax)) {
     return seconds(wait);

@@ -7,9 +7,9 @@
 namespace meseta {
 
 SchedulerThread::SchedulerThread(NamespaceScheduler::Options options, RegistryEntries entries,
-                                 ClusterNews news)
+                                 ClusterUpdate update)
     : thread_(&SchedulerThread::run, this, std::move(options), std::move(entries),
-              std::move(news)) {}
+              std::move(update)) {}
 
 SchedulerThread::~SchedulerThread() {
   // Post the stop, because a reactor that has not started to run would miss a direct stop().
@@ -18,13 +18,13 @@ SchedulerThread::~SchedulerThread() {
 }
 
 void SchedulerThread::run(NamespaceScheduler::Options options, RegistryEntries entries,
-                          const ClusterNews& news) {
+                          const ClusterUpdate& update) {
   pthread_setname_np(pthread_self(), "namespaces");
   // With SCHED_BATCH this thread keeps its share of the CPU, but does not preempt the engine's
   // thread when that thread wakes it.
   const sched_param priority{};
   pthread_setschedparam(pthread_self(), SCHED_BATCH, &priority);
-  NamespaceScheduler scheduler(reactor_, std::move(options), std::move(entries), news);
+  NamespaceScheduler scheduler(reactor_, std::move(options), std::move(entries), update);
   scheduler_ = &scheduler;
   reactor_.run();
   scheduler_ = nullptr;
@@ -33,7 +33,7 @@ void SchedulerThread::run(NamespaceScheduler::Options options, RegistryEntries e
 void SchedulerThread::post(std::function<void(NamespaceScheduler&)> work) {
   reactor_.post([this, work = std::move(work)] {
     work(*scheduler_);
-    reactor_.turn();
+    reactor_.schedule_turn();
   });
 }
 

@@ -10,7 +10,8 @@ namespace meseta {
 
 class SchedulerThread {
  public:
-  SchedulerThread(NamespaceScheduler::Options options, RegistryEntries entries, ClusterNews news);
+  SchedulerThread(NamespaceScheduler::Options options, RegistryEntries entries,
+                  ClusterUpdate update);
   // Stops the thread and waits for its current turn to finish. A turn never waits for the store.
   ~SchedulerThread();
   SchedulerThread(const SchedulerThread&) = delete;
@@ -20,7 +21,8 @@ class SchedulerThread {
   void post(std::function<void(NamespaceScheduler&)> work);
 
  private:
-  void run(NamespaceScheduler::Options options, RegistryEntries entries, const ClusterNews& news);
+  void run(NamespaceScheduler::Options options, RegistryEntries entries,
+           const ClusterUpdate& update);
 
   Reactor reactor_;
   NamespaceScheduler* scheduler_ = nullptr;

@@ -114,7 +114,7 @@ std::uint32_t SecretsKey::id() const {
   return 1U + (hash[0] * 256U) + hash[1];
 }
 
-Result<void> SecretsKey::provide() {
+Result<void> SecretsKey::read_or_create() {
   struct stat status {};
   if (keys_.empty() && options_.creates && lstat(options_.file.c_str(), &status) != 0 &&
       errno == ENOENT) {

@@ -20,7 +20,7 @@ class SecretsKey {
  public:
   struct Options {
     std::string file;      // The path of the key file. If empty, there is no key.
-    bool creates = false;  // If true, provide() creates the key file if it is missing.
+    bool creates = false;  // If true, read_or_create() creates the key file if it is missing.
   };
   struct Opened {
     std::string text;
@@ -31,10 +31,10 @@ class SecretsKey {
 
   explicit SecretsKey(Options options) : options_(std::move(options)) {}
 
-  // read() and provide() load the key file, unless it has been loaded already. provide() also
-  // creates a missing file if `Options::creates` is set.
+  // read() and read_or_create() load the key file, unless it has been loaded already.
+  // read_or_create() also creates a missing file if `Options::creates` is set.
   [[nodiscard]] Result<void> read();
-  [[nodiscard]] Result<void> provide();
+  [[nodiscard]] Result<void> read_or_create();
 
   // Returns a short fingerprint of the first key, from 1 to 65,536, or 0 if the file has not been
   // read. That is enough to notice that two masters use different keys, and too little to verify a

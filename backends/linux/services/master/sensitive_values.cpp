@@ -15,15 +15,15 @@ bool has_sensitive_parts(const services::Stack& stack) {
 
 std::string unmark_without_key(KeyAgreement agreement, services::Stack& stack) {
   if (!has_sensitive_parts(stack)) return "";
-  if (agreement.obstacle.empty()) {
-    const auto key = agreement.key.provide();
+  if (agreement.problem.empty()) {
+    const auto key = agreement.key.read_or_create();
     if (key) return "";
-    agreement.obstacle = key.error().message;
+    agreement.problem = key.error().message;
   }
   for (services::ServiceSpec& spec : stack.services) spec.task.sensitive.names.clear();
   return "secrets: warning: new values from env files, and other sensitive ones, are stored as "
          "plain text, also in backups: " +
-         agreement.obstacle + "; give all masters the same --secrets-key, and deploy again\n";
+         agreement.problem + "; give all masters the same --secrets-key, and deploy again\n";
 }
 
 std::string note_on_backups(const services::Stack& stack, const services::State& before) {

@@ -12,7 +12,7 @@ namespace meseta {
 
 struct KeyAgreement {
   // A message that names a master with a different key. Empty if all masters have the same key.
-  std::string obstacle;
+  std::string problem;
   SecretsKey key;
 };
 using FindKeyAgreement = std::function<KeyAgreement()>;

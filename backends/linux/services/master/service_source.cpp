@@ -34,8 +34,9 @@ ServiceSource service_source_of(const ClusterServices& cluster, const MasterUse&
   const auto all = [&cluster] {
     ServiceSource::Statuses statuses;
     for (const auto& [name, view] : cluster.views()) {
-      auto& its = statuses[{name, view->principal}];
-      for (const auto& service : view->services) its.emplace_back(service, &service->status);
+      auto& space_statuses = statuses[{name, view->principal}];
+      for (const auto& service : view->services)
+        space_statuses.emplace_back(service, &service->status);
     }
     return statuses;
   };

@@ -25,12 +25,13 @@ struct ServicesCaller {
   std::shared_ptr<const accounts::Accounts> all_accounts = {};
 
   // Returns the teams that may not deploy in the namespace.
-  [[nodiscard]] std::set<std::string> outsiders(const std::string& space) const {
+  [[nodiscard]] std::set<std::string> excluded_teams(const std::string& space) const {
     std::set<std::string> teams;
     if (!all_accounts) return teams;
     for (const auto& [name, account] : all_accounts->all) {
-      const accounts::Rights& its = account->rights;
-      if (its.role == accounts::Role::Team && !accounts::has_name(its.namespaces, space))
+      const accounts::Rights& account_rights = account->rights;
+      if (account_rights.role == accounts::Role::Team &&
+          !accounts::has_name(account_rights.namespaces, space))
         teams.insert(name);
     }
     return teams;
@@ -39,7 +40,7 @@ struct ServicesCaller {
   // new_owner() and new_user() return the owner and the default user for a namespace that this
   // caller creates. `own_user` is the caller's user name on its own machine.
   [[nodiscard]] std::string new_owner(const std::string& space) const {
-    return rights && !rights->by_flag ? accounts::namespace_principal(space) : principal;
+    return rights && !rights->from_teams_flag ? accounts::namespace_principal(space) : principal;
   }
   [[nodiscard]] std::string new_user(const std::string& own_user) const {
     if (!rights || rights->role != accounts::Role::Team) return own_user;
@@ -56,7 +57,7 @@ struct ServicesCaller {
                                                     const std::string& owner) const {
     if (access(space, owner).may_change()) return std::nullopt;
     if (rights)
-      return refused(403, (rights->by_flag ? "the team " : "the account ") + principal +
+      return refused(403, (rights->from_teams_flag ? "the team " : "the account ") + principal +
                               " may not deploy in '" + space + "'");
     return refused(403, "the namespace '" + space + "' " +
                             (owner.empty() ? "has no owner" : "belongs to another principal") +

@@ -54,7 +54,7 @@ std::optional<HttpResponse> refusal_of_route(const ServicesRoute& route, const H
   }
   if (is_from_other_site(head)) return other_site_refusal();
   const std::string_view type = head.header("Content-Type");
-  if (!same_name(type.substr(0, type.find_first_of("; ")), "application/json")) {
+  if (!equals_ignoring_case(type.substr(0, type.find_first_of("; ")), "application/json")) {
     return refused(415, "expected Content-Type: application/json");
   }
   if (head.query.empty()) return std::nullopt;
@@ -128,7 +128,7 @@ void ServicesEndpoint::handle(std::string_view path, const HttpRequest& request,
       .authorizer = &master_.authorizer(),
       .principal = request.principal.value_or(""),
       .must_log_in = accounts::RouteAccess(security_, accounts::Server::Master)
-                         .requires_credential(accounts::Need::Change),
+                         .requires_credential(accounts::RequiredRight::Change),
       .unverified = !security_.can_authenticate(),
       .rights = rights_of_caller(security_, request),
       .all_accounts = security_.accounts ? security_.accounts->get() : security_.teams};

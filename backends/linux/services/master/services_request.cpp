@@ -20,7 +20,7 @@ namespace meseta {
 
 namespace {
 
-using AskedKind = services::Change::Kind;
+using ChangeKind = services::Change::Kind;
 using PullKind = services::ImageChoice::Kind;
 
 constexpr std::size_t kRequestWordMax = 128;
@@ -28,19 +28,20 @@ constexpr std::size_t kHostnameSizeMax = 255;
 constexpr std::size_t kRequestTextMax = 4096;
 constexpr std::size_t kRequestItemsMax = 10'000;
 
-std::optional<AskedKind> kind_of_verb(std::string_view verb) {
-  static const std::map<std::string_view, AskedKind> kKinds{{"up", AskedKind::Up},
-                                                            {"scale", AskedKind::Scale},
-                                                            {"restart", AskedKind::Restart},
-                                                            {"rollback", AskedKind::Rollback},
-                                                            {"promote", AskedKind::Promote},
-                                                            {"down", AskedKind::Down},
-                                                            {"delete-data", AskedKind::DeleteData},
-                                                            {"forget-data", AskedKind::ForgetData},
-                                                            {"move-data", AskedKind::MoveData},
-                                                            {"import-data", AskedKind::ImportData},
-                                                            {"export-data", AskedKind::ExportData},
-                                                            {"resume", AskedKind::ResumeStored}};
+std::optional<ChangeKind> kind_of_verb(std::string_view verb) {
+  static const std::map<std::string_view, ChangeKind> kKinds{
+      {"up", ChangeKind::Up},
+      {"scale", ChangeKind::Scale},
+      {"restart", ChangeKind::Restart},
+      {"rollback", ChangeKind::Rollback},
+      {"promote", ChangeKind::Promote},
+      {"down", ChangeKind::Down},
+      {"delete-data", ChangeKind::DeleteData},
+      {"forget-data", ChangeKind::ForgetData},
+      {"move-data", ChangeKind::MoveData},
+      {"import-data", ChangeKind::ImportData},
+      {"export-data", ChangeKind::ExportData},
+      {"resume", ChangeKind::ResumeStored}};
   const auto found = kKinds.find(verb);
   return found == kKinds.end() ? std::nullopt : std::optional(found->second);
 }
@@ -133,28 +134,28 @@ services::ArchiveRequest read_import_keys(RequestKeys& keys) {
   return archive;
 }
 
-Result<services::Change::Subject> read_change_subject(Json item, AskedKind kind) {
-  if (item.is_string() && kind != AskedKind::Scale) {
+Result<services::Change::Subject> read_change_subject(Json item, ChangeKind kind) {
+  if (item.is_string() && kind != ChangeKind::Scale) {
     return services::Change::Subject{.name = value_text(item).substr(0, kRequestWordMax)};
   }
   RequestKeys keys(item, "services: ");
   services::Change::Subject subject{.name = keys.text("name", kRequestWordMax)};
   keys.expect(!subject.name.empty(), "name", "the name of a service");
-  if (kind == AskedKind::Scale) {
+  if (kind == ChangeKind::Scale) {
     const auto instances = keys.number("instances", services::kInstancesMax);
     keys.expect(instances.has_value(), "instances", "a number");
     subject.instances = instances.value_or(0);
-  } else if (kind == AskedKind::Rollback) {
+  } else if (kind == ChangeKind::Rollback) {
     subject.version = keys.number("version", UINT32_MAX).value_or(0);
-  } else if (kind == AskedKind::DeleteData || kind == AskedKind::ForgetData) {
+  } else if (kind == ChangeKind::DeleteData || kind == ChangeKind::ForgetData) {
     subject.index = keys.number("index", services::kInstancesMax);
     subject.old = keys.flag("old");
-  } else if (kind >= AskedKind::MoveData) {
+  } else if (kind >= ChangeKind::MoveData) {
     subject.index = keys.number("index", services::kInstancesMax);
-    if (kind == AskedKind::MoveData) subject.to = keys.text("to", kHostnameSizeMax);
-    if (kind != AskedKind::MoveData) subject.key = keys.word("key");
-    if (kind == AskedKind::ImportData) subject.archive = read_import_keys(keys);
-    if (kind == AskedKind::ExportData) {
+    if (kind == ChangeKind::MoveData) subject.to = keys.text("to", kHostnameSizeMax);
+    if (kind != ChangeKind::MoveData) subject.key = keys.word("key");
+    if (kind == ChangeKind::ImportData) subject.archive = read_import_keys(keys);
+    if (kind == ChangeKind::ExportData) {
       subject.archive.old_copy = keys.text("copy");
       subject.live = keys.flag("live") || !subject.archive.old_copy.empty();
     }
@@ -169,7 +170,7 @@ Result<void> read_change_subjects(RequestKeys& keys, services::Change& change) {
     TRY(subject);
     change.subjects.push_back(*std::move(subject));
   }
-  const bool down = change.kind == AskedKind::Down;
+  const bool down = change.kind == ChangeKind::Down;
   keys.expect(change.subjects.empty() == (down && keys.flag("all")), "services",
               down ? "either some names, or \"all\": true" : "at least one");
   return keys.finish();
@@ -264,7 +265,7 @@ Result<void> read_sent_stack(RequestKeys& keys, const std::string& space,
     if (forgets_logins) spec.logins = services::removal_of_logins();
   }
   const std::string folder = path.is_absolute() ? path.parent_path().string() : "";
-  if (const auto whole = complete_services(*stack, sources_among(texts, folder)); !whole) {
+  if (const auto whole = load_service_sources(*stack, sources_among(texts, folder)); !whole) {
     return refuse(file.name + ": " + whole.error().message);
   }
   request.has_listings = stack->listings && !stack->listings->empty();
@@ -288,7 +289,7 @@ Result<void> read_handover(RequestKeys& keys, ServicesRequest& request) {
   return {};
 }
 
-bool names_its_digest(const std::string& image) { return image.find('@') != std::string::npos; }
+bool has_digest(const std::string& image) { return image.find('@') != std::string::npos; }
 
 }  // namespace
 
@@ -311,7 +312,7 @@ Result<ServicesRequest> read_services_request(const std::string& space, std::str
   const auto is_odd = [](unsigned char c) { return c < ' ' || c == '/' || c == ':'; };
   keys->expect(std::none_of(request.user.begin(), request.user.end(), is_odd), "user",
                "the name of a user");
-  if (kind == AskedKind::Up || kind == AskedKind::Restart) {
+  if (kind == ChangeKind::Up || kind == ChangeKind::Restart) {
     for (const Json item : keys->list("images")) {
       auto image = read_chosen_image(item);
       TRY(image);
@@ -321,12 +322,12 @@ Result<ServicesRequest> read_services_request(const std::string& space, std::str
   if (request.change.resumes()) {
     const std::string with = keys->text("with");
     keys->expect(with == "running" || with == "stored", "with", "running or stored");
-    if (with == "running") request.change.kind = AskedKind::ResumeRunning;
+    if (with == "running") request.change.kind = ChangeKind::ResumeRunning;
     TRY(keys->finish());
     return request;
   }
-  TRY(kind == AskedKind::Up ? read_sent_stack(*keys, space, request)
-                            : read_change_subjects(*keys, request.change));
+  TRY(kind == ChangeKind::Up ? read_sent_stack(*keys, space, request)
+                             : read_change_subjects(*keys, request.change));
   return request;
 }
 
@@ -342,7 +343,7 @@ Result<ListingClaim> read_listing_claim(const std::string& body) {
 }
 
 bool pulls_if_missing(const std::string& image, const services::ImageChoice& choice) {
-  return choice.kind == PullKind::Kept && !names_its_digest(image);
+  return choice.kind == PullKind::Kept && !has_digest(image);
 }
 
 void complete_images(ServicesRequest& request, const services::State& state) {
@@ -359,11 +360,11 @@ void complete_images(ServicesRequest& request, const services::State& state) {
           service != nullptr && pulls_if_missing(service->target.task.image, service->target.image);
       choice.kind = kept ? PullKind::Kept : PullKind::Tag;
     }
-    if (names_its_digest(image)) choice.kind = PullKind::Kept;
+    if (has_digest(image)) choice.kind = PullKind::Kept;
     request.facts.images.push_back({name, image, choice});
   };
   for (const auto& spec : request.change.stack.services) choose(spec.name, spec.task.image);
-  if (request.change.kind != AskedKind::Restart) return;
+  if (request.change.kind != ChangeKind::Restart) return;
   for (const auto& subject : request.change.subjects) {
     const services::Service* const service = state.find(subject.name);
     if (service != nullptr) choose(subject.name, service->target.task.image);

@@ -44,7 +44,7 @@ std::vector<DataPlace> places_of(const services::Service& service) {
   return places;
 }
 
-std::string way_back_to_data(bool has_accounts) {
+std::string data_recovery_advice(bool has_accounts) {
   return std::string("The files stay on that machine. To get them back, ") +
          (has_accounts ? "run `meseta leave --force` there unless it has already left, and then "
                          "`meseta join` with a new token from `meseta machine token`."
@@ -58,7 +58,7 @@ bool StrandedData::is_stranded(const DataPlace& place) {
   // again when the maintenance ends. A down machine that is listed only by IP address might be this
   // machine.
   const auto is_its_machine = [&](const Machine& one) {
-    return one.hostname.empty() || same_name(one.hostname.view(), place.hostname);
+    return one.hostname.empty() || equals_ignoring_case(one.hostname.view(), place.hostname);
   };
   if (std::ranges::any_of(registry.maintenance().down(), is_its_machine)) return false;
   if (agents_.empty()) {
@@ -81,7 +81,7 @@ std::vector<std::string> StrandedData::problems_of(const NamespaceView& view) {
       problems.push_back(
           (place.volume.empty() ? "the host folder" : "volume " + index) + " of " + status.name +
           " is on " + place.hostname + ", whose agent was removed from the cluster. " +
-          way_back_to_data(has_accounts_) + " If the machine is lost, `meseta data forget " +
+          data_recovery_advice(has_accounts_) + " If the machine is lost, `meseta data forget " +
           status.name + " --index " + index + "` abandons the data.");
     }
   }

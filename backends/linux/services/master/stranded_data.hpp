@@ -21,7 +21,7 @@ class Master;
 [[nodiscard]] std::vector<DataPlace> places_of(const services::Service& service);
 
 // Returns two sentences that say how an operator gets stranded data back.
-[[nodiscard]] std::string way_back_to_data(bool has_accounts);
+[[nodiscard]] std::string data_recovery_advice(bool has_accounts);
 
 // StrandedData finds the stranded data of namespaces, for one response of the leader. It reads the
 // registry at most once, and only if a service with data has fewer healthy instances than it

@@ -44,8 +44,8 @@ struct SeenVolume {
   friend bool operator==(const SeenVolume&, const SeenVolume&) = default;
 };
 
-// The changes in the master's tables since the previous ClusterNews.
-struct ClusterNews {
+// The changes in the master's tables since the previous ClusterUpdate.
+struct ClusterUpdate {
   struct Agent {
     std::string id;
     std::string info;  // An encoded AgentInfo. Empty if the agent has disconnected.
@@ -60,7 +60,7 @@ struct ClusterNews {
   // All volumes of services, except for the volumes of state folders. Nullopt if the list has not
   // changed.
   std::optional<std::vector<SeenVolume>> volumes;
-  NetworkNews network;
+  NetworkChange network;
   // An encoded AgentInfo for each agent of the registry that is not connected.
   std::optional<std::vector<std::string>> absent_agents;
   // The abilities of the agents. Null if they have not changed.
@@ -78,9 +78,10 @@ struct ClusterNews {
 struct NamespaceOrder {
   std::uint64_t ticket = 0;
   NamespaceChange change;
-  std::string rival;  // The id of another framework that has the namespace's name, or empty.
+  std::string
+      conflicting_id;  // The id of another framework that has the namespace's name, or empty.
   // The id of the namespace's framework if that framework was torn down, and empty otherwise.
-  std::string removed;
+  std::string removed_id;
   // The framework that the change wants to adopt, if it exists and is not a namespace already.
   std::optional<SeenFramework> adoptee;
 };

@@ -16,7 +16,7 @@ namespace meseta {
 
 namespace {
 
-Result<UseQuestion> use_question_in(const HttpRequest& request) {
+Result<UseQuery> use_question_in(const HttpRequest& request) {
   const std::vector<std::string> known{"framework_id", "history",   "instances",
                                        "login",        "namespace", "service"};
   std::istringstream query(request.query);
@@ -30,9 +30,9 @@ Result<UseQuestion> use_question_in(const HttpRequest& request) {
     if (!value.empty() && value != "true" && value != "false")
       return refuse(name + ": expected true or false");
   }
-  UseQuestion question{.service = request.parameter("service"),
-                       .instances = request.parameter("instances") != "false",
-                       .history = request.parameter("history") == "true"};
+  UseQuery question{.service = request.parameter("service"),
+                    .instances = request.parameter("instances") != "false",
+                    .history = request.parameter("history") == "true"};
   const bool names_one =
       !request.parameter("namespace").empty() || !request.parameter("framework_id").empty();
   if (question.history && (question.service.empty() || !names_one))
@@ -41,13 +41,13 @@ Result<UseQuestion> use_question_in(const HttpRequest& request) {
 }
 
 void ask_for_namespaces(const ClusterServices& cluster, const ServicesCaller& caller,
-                        const HttpRequest& request, UseQuestion& question) {
+                        const HttpRequest& request, UseQuery& question) {
   const std::string space = request.parameter("namespace");
   const std::string id = request.parameter("framework_id");
   for (const auto& [name, view] : cluster.views()) {
     if ((!space.empty() && name != space) || (!id.empty() && view->framework_id != id)) continue;
     if (!caller.access(name, view->principal).may_see()) continue;
-    UseQuestion::Framework asked{
+    UseQuery::Framework asked{
         api::framework_id(view->framework_id),
         {.space = name, .framework_id = view->framework_id, .framework = name},
         view->principal};
@@ -59,14 +59,14 @@ void ask_for_namespaces(const ClusterServices& cluster, const ServicesCaller& ca
   }
 }
 
-void ask_for_folders(const Master& master, const HttpRequest& request, UseQuestion& question) {
+void ask_for_folders(const Master& master, const HttpRequest& request, UseQuery& question) {
   const std::string only = request.parameter("framework_id");
   Subject reader;
   if (request.principal) reader.principal = Text(*request.principal);
   const View view(master, reader);
   for (const Slot slot : master.frameworks().ordered()) {
     const FrameworkRecord& record = master.frameworks()[slot];
-    if (!record.info || !keeps_services(*record.info) || is_namespace(record.info)) continue;
+    if (!record.info || !runs_services(*record.info) || is_namespace(record.info)) continue;
     if (!only.empty() && record.id != api::framework_id(only)) continue;
     // The history also covers tasks that have ended, most of which ran as the framework's user. So
     // the reader must also be allowed to see a task that names no user of its own.
@@ -98,7 +98,7 @@ void answer_use_request(const UseSources& sources, const ServicesCaller& caller,
   const auto answer = [exchange](std::string text) {
     exchange->answer(json_response(std::move(text)));
   };
-  if (!sources.use.ask(*std::move(question), answer))
+  if (!sources.use.query(*std::move(question), answer))
     exchange->answer(namespaces_unavailable("too many usage queries are waiting"));
 }
 

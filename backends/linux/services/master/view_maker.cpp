@@ -18,7 +18,7 @@ ViewMaker::ViewMaker() : origin_(new_secret().substr(0, 13)), addresses_revision
 
 std::string ViewMaker::new_revision() { return origin_ + "." + std::to_string(++revisions_); }
 
-void ViewMaker::follow(const NetworkFacts& network, const services::State& state, Time wall,
+void ViewMaker::update(const NetworkFacts& network, const services::State& state, Time wall,
                        bool all) {
   bool moved = false;
   lags_ = false;
@@ -38,7 +38,7 @@ void ViewMaker::follow(const NetworkFacts& network, const services::State& state
                      service.target.task.image, service.target.image};
     view.places = places_of(service);
     view.placement = services::placement_terms_of(service);
-    view.needs_key = !service.logins.empty() || NamespaceHead().seals(service.target.task);
+    view.needs_key = !service.logins.empty() || NamespaceHead().must_encrypt(service.target.task);
     for (services::Condition& one : network.conditions_of(service))
       view.status.conditions.push_back(services::status_of(std::move(one)));
     static const std::vector<services::ConditionStatus> kNone;
@@ -51,19 +51,19 @@ void ViewMaker::follow(const NetworkFacts& network, const services::State& state
                                 known.view->needs_key == view.needs_key;
     std::string bytes = encoded_body(view.status, services::kStateEncoding).bytes +
                         encoded_bytes(view.image_choice) + view.image;
-    const bool stays = known.view && known.view->addresses == view.addresses;
+    const bool same_addresses = known.view && known.view->addresses == view.addresses;
     if (known.view) view.network = known.view->network;
     auto entry = services::network_entry_of(network.space, service);
     if (entry) entry->membership.owner = network.owner;
     const bool routes_stay = view.network ? entry == *view.network : !entry;
-    if (stays && routes_stay && bytes == known.bytes && has_same_parts) continue;
+    if (same_addresses && routes_stay && bytes == known.bytes && has_same_parts) continue;
     if (!routes_stay) {
       view.network = entry ? std::make_shared<services::NetworkEntry>(*std::move(entry)) : nullptr;
       view.network ? void(unrouted_.insert(service.name)) : void(unrouted_.erase(service.name));
     }
     known.bytes = std::move(bytes);
     known.view = std::make_shared<const ServiceView>(std::move(view));
-    moved = moved || !stays;
+    moved = moved || !same_addresses;
     changed_ = true;
   }
   if (services_.size() != state.services.size()) {
@@ -104,13 +104,13 @@ bool ViewMaker::lags_behind(const services::State& state) {
   return lags_;
 }
 
-std::shared_ptr<const NamespaceView> ViewMaker::next(NamespaceView frame) {
+std::shared_ptr<const NamespaceView> ViewMaker::build(NamespaceView frame) {
   const auto parts = [](const NamespaceView& view) {
-    return std::tie(view.principal, view.user, view.framework_id, view.listed, view.whole,
+    return std::tie(view.principal, view.user, view.framework_id, view.listed, view.intact,
                     view.problems, view.unknown_instances, view.unknown_volumes);
   };
-  if (!std::exchange(changed_, false) && parts(frame) == parts(frame_)) return nullptr;
-  frame_ = frame;
+  if (!std::exchange(changed_, false) && parts(frame) == parts(base_view_)) return nullptr;
+  base_view_ = frame;
   frame.revision = new_revision();
   frame.addresses_revision = addresses_revision_;
   frame.services.reserve(services_.size());

@@ -27,10 +27,10 @@ class ViewMaker {
   };
   // Updates the views of the services from `state`. Services whose revision has not changed are
   // skipped, unless `all` is true.
-  void follow(const NetworkFacts& network, const services::State& state, Time wall, bool all);
+  void update(const NetworkFacts& network, const services::State& state, Time wall, bool all);
   // Adds the services and the revisions to `frame`, and returns the result as the new view. Returns
   // null if the view would be the same as the previous one.
-  [[nodiscard]] std::shared_ptr<const NamespaceView> next(NamespaceView frame);
+  [[nodiscard]] std::shared_ptr<const NamespaceView> build(NamespaceView frame);
 
   [[nodiscard]] const std::string& addresses_revision() const { return addresses_revision_; }
   // Returns true if the addresses in `state` differ from the addresses that addresses_revision()
@@ -60,7 +60,7 @@ class ViewMaker {
   // The services whose latest network entry has not reached all agents yet.
   std::set<std::string> unrouted_;
   bool changed_ = true;
-  NamespaceView frame_;
+  NamespaceView base_view_;
   // The highest service revision whose addresses have already been compared with the view.
   std::uint64_t compared_ = 0;
   bool lags_ = false;

@@ -21,7 +21,7 @@ constexpr std::size_t kUseBytesPerEntryMax = 256;
 // the master already knows to have ended.
 constexpr std::size_t kSpareUseEntriesMax = 256;
 
-Duration time_of_this_thread() {
+Duration thread_cpu_time() {
   timespec spent{};
   ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &spent);
   return seconds(spent.tv_sec) + nanoseconds(spent.tv_nsec);
@@ -36,7 +36,7 @@ UseReport expected_use(const Master& master, const AgentRecord& agent) {
   master.task_table().for_each(agent.tasks, [&](Slot slot) {
     const TaskRecord& task = master.task_table()[slot];
     const FrameworkRecord& owner = master.frameworks()[task.framework];
-    if (is_terminal(task.state) || !owner.info || !is_of_instance(task.name, owner.info)) return;
+    if (is_terminal(task.state) || !owner.info || !is_instance_task(task.name, owner.info)) return;
     const Quantities asked = task.info->resources->scalars();
     expected.containers.push_back(
         {owner.id,
@@ -58,10 +58,10 @@ UseReport expected_use(const Master& master, const AgentRecord& agent) {
 
 MasterUse::MasterUse(Reactor& reactor, SideMessages& side, const Master& master)
     : reactor_(reactor), master_(master) {
-  side.set_master_listener(SideMessages::Topic::Use, std::bind_front(&MasterUse::hear, this));
+  side.set_master_listener(SideMessages::Topic::Use, std::bind_front(&MasterUse::on_report, this));
 }
 
-void MasterUse::hear(NodeId node, std::string_view bytes) {
+void MasterUse::on_report(NodeId node, std::string_view bytes) {
   const AgentId id = sender_of_use(bytes);
   const Slot slot = master_.leading() && id.valid() ? master_.agents().find(id) : kNoSlot;
   if (slot == kNoSlot) return;
@@ -70,46 +70,46 @@ void MasterUse::hear(NodeId node, std::string_view bytes) {
   UseReport expected = expected_use(master_, agent);
   const std::size_t entries = expected.containers.size() + expected.volumes.size();
   if (bytes.size() > (entries + kSpareUseEntriesMax) * kUseBytesPerEntryMax) return;
-  heard_[id] = {std::move(expected), std::string(bytes), reactor_.clock().now()};
-  if (!std::exchange(rounds_, true)) begin_round();
+  received_[id] = {std::move(expected), std::string(bytes), reactor_.clock().now()};
+  if (!std::exchange(rounds_active_, true)) begin_round();
 }
 
 // Starts a round if reports have arrived. Without reports, a round still runs after
 // kUseRoundPauseMax, so that old figures expire.
-void MasterUse::consider_round() {
-  if (!heard_.empty() || reactor_.clock().now() - round_begun_ >= kUseRoundPauseMax)
+void MasterUse::schedule_round() {
+  if (!received_.empty() || reactor_.clock().now() - round_started_at_ >= kUseRoundPauseMax)
     return begin_round();
-  reactor_.after(kUseRoundPauseMin, [this] { consider_round(); });
+  reactor_.after(kUseRoundPauseMin, [this] { schedule_round(); });
 }
 
 void MasterUse::begin_round() {
   struct Round {
-    std::map<AgentId, HeardUse> heard;
+    std::map<AgentId, ReceivedUse> reports;
     Duration cost = {};
   };
-  round_begun_ = reactor_.clock().now();
-  const auto round = std::make_shared<Round>(Round{std::exchange(heard_, {})});
-  add_job({[ledger = ledger_, round, now = round_begun_] {
-             const Duration before = time_of_this_thread();
-             for (auto& [id, heard] : std::exchange(round->heard, {}))
-               ledger->hear(std::move(heard));
+  round_started_at_ = reactor_.clock().now();
+  const auto round = std::make_shared<Round>(Round{std::exchange(received_, {})});
+  add_job({[ledger = ledger_, round, now = round_started_at_] {
+             const Duration before = thread_cpu_time();
+             for (auto& [id, report] : std::exchange(round->reports, {}))
+               ledger->add_report(std::move(report));
              ledger->advance(now);
-             round->cost = time_of_this_thread() - before;
+             round->cost = thread_cpu_time() - before;
            },
            [this, round] {
              snapshot_ = ledger_->snapshot();
-             rounds_ = !ledger_->empty() || !heard_.empty();
-             if (!rounds_) return;
+             rounds_active_ = !ledger_->empty() || !received_.empty();
+             if (!rounds_active_) return;
              reactor_.after(
                  std::clamp(round->cost * kPausePerUseRound, kUseRoundPauseMin, kUseRoundPauseMax),
-                 [this] { consider_round(); });
+                 [this] { schedule_round(); });
            }});
 }
 
-bool MasterUse::ask(UseQuestion question, std::function<void(std::string)> done) {
-  if (jobs_.size() > kQuestionsMax) return false;
+bool MasterUse::query(UseQuery question, std::function<void(std::string)> done) {
+  if (jobs_.size() > kQueriesMax) return false;
   const auto text = std::make_shared<std::string>();
-  add_job({[ledger = ledger_, asked = std::make_shared<UseQuestion>(std::move(question)), text,
+  add_job({[ledger = ledger_, asked = std::make_shared<UseQuery>(std::move(question)), text,
             now = reactor_.clock().now(), wall = Time{utc_now()}] {
              JsonWriter json(*text);
              json.open_object(JsonWriter::Shape::Flat);

@@ -27,7 +27,7 @@ class Master;
 class MasterUse {
  public:
   // The maximum number of questions that wait for an answer.
-  static constexpr std::size_t kQuestionsMax = 64;
+  static constexpr std::size_t kQueriesMax = 64;
 
   // All arguments must outlive this object. The reactor must not run after this object is
   // destroyed.
@@ -38,7 +38,7 @@ class MasterUse {
   [[nodiscard]] const std::shared_ptr<const UseSnapshot>& snapshot() const { return snapshot_; }
   // Computes the answer in the background, and calls `done` with its JSON. Returns false, and does
   // not call `done`, if too many questions are waiting.
-  [[nodiscard]] bool ask(UseQuestion question, std::function<void(std::string)> done);
+  [[nodiscard]] bool query(UseQuery question, std::function<void(std::string)> done);
 
  private:
   struct Job {
@@ -46,8 +46,8 @@ class MasterUse {
     std::function<void()> done;
   };
 
-  void hear(NodeId node, std::string_view bytes);
-  void consider_round();
+  void on_report(NodeId node, std::string_view bytes);
+  void schedule_round();
   void begin_round();
   void add_job(Job job);
   void begin_job();
@@ -57,11 +57,11 @@ class MasterUse {
   std::shared_ptr<UseLedger> ledger_ = std::make_shared<UseLedger>();
   std::shared_ptr<const UseSnapshot> snapshot_ = ledger_->snapshot();
   // The latest report of each agent that has reported since the last round.
-  std::map<AgentId, HeardUse> heard_;
+  std::map<AgentId, ReceivedUse> received_;
   std::deque<Job> jobs_;  // The queue of background jobs. The first job is running.
   // True while rounds are being scheduled. They continue until the ledger is empty.
-  bool rounds_ = false;
-  Time round_begun_;
+  bool rounds_active_ = false;
+  Time round_started_at_;
 };
 
 }  // namespace meseta

@@ -106,7 +106,7 @@ void write_use(const ServiceUse& use, JsonWriter& json) {
   });
   write_use_list("peaks", use.peaks, json, [&](const UsePeaks& one) {
     json.key("companion").text(one.companion);
-    json.key("known_seconds").number(static_cast<std::uint64_t>(one.known / seconds(1)));
+    json.key("known_seconds").number(static_cast<std::uint64_t>(one.measured_for / seconds(1)));
     json.key("latest").text(utc_text(one.latest.ns));
     write_use_figures(one.figures, json);
   });

@@ -21,7 +21,7 @@ struct InstanceUse {
 // last day, but only the time since the resource requests last changed.
 struct UsePeaks {
   std::string companion;  // The name of the sidecar or step. Empty for the main program.
-  Duration known;         // The total time for which measurements exist.
+  Duration measured_for;  // The total time for which measurements exist.
   Time latest;            // The time of the latest measurement.
   // The peak values. `cpus` and `throttled` are the highest five-minute means. The limits are the
   // latest ones.

@@ -19,14 +19,14 @@ struct UseAdvice {
   std::int64_t present = 0;
   std::int64_t advised = 0;
   // The amount that the change would free, summed over all instances. Negative if they need more.
-  std::int64_t frees = 0;
-  Duration known;  // The length of the period of measurements on which the advice is based.
+  std::int64_t saving = 0;
+  Duration measured_for;  // The length of the period of measurements on which the advice is based.
   std::string why;
 };
 
 // The minimum time for which a service must be measured before a lower request is recommended. A
 // shorter time would often miss work that runs once an hour.
-inline constexpr Duration kKnownForLessMin = hours(1);
+inline constexpr Duration kDownsizeHistoryMin = hours(1);
 
 // Returns the recommended changes to the service's resource requests. All times are wall-clock
 // times.

@@ -44,9 +44,9 @@ std::string_view instance_in(std::string_view task) {
 
 void UseHistory::Mean::add(const UseFigures::Number& value, Duration span) {
   if (!value) return;
-  const double its = static_cast<double>(span.ns) / 1e9;
-  sum += static_cast<double>(*value) * its;
-  weight += its;
+  const double duration_s = static_cast<double>(span.ns) / 1e9;
+  sum += static_cast<double>(*value) * duration_s;
+  weight += duration_s;
 }
 
 float UseHistory::Mean::value() const {
@@ -99,24 +99,24 @@ void UseHistory::add_peaks(std::span<const ContainerUse* const> containers, Time
   if (newest == nullptr) return;
   // Start over if the requests have changed, because throttling and peaks under the old requests
   // say little about the new requests.
-  if (requests(newest->figures) != requests(kind.terms)) kind = {kind.companion};
-  kind.terms = newest->figures;
+  if (requests(newest->figures) != requests(kind.newest)) kind = {kind.companion};
+  kind.newest = newest->figures;
   kind.latest = now;
   UseFigures most;
   for (const ContainerUse* const one : containers) {
-    const UseFigures& its = one->figures;
-    if (companion_in(one->task) != kind.companion || requests(its) != requests(kind.terms))
+    const UseFigures& figures = one->figures;
+    if (companion_in(one->task) != kind.companion || requests(figures) != requests(kind.newest))
       continue;
-    most.cpus = std::max(most.cpus, its.cpus);
-    most.throttled = std::max(most.throttled, its.throttled);
-    most.memory = std::max(most.memory, its.memory);
-    kind.terms.memory_kills = std::max(kind.terms.memory_kills, its.memory_kills);
+    most.cpus = std::max(most.cpus, figures.cpus);
+    most.throttled = std::max(most.throttled, figures.throttled);
+    most.memory = std::max(most.memory, figures.memory);
+    kind.newest.memory_kills = std::max(kind.newest.memory_kills, figures.memory_kills);
   }
   const std::int32_t number = steps_until(now, hours(1));
   if (kind.hours.empty() || kind.hours.back().hour != number)
     push_bounded(kind.hours, {number}, kLength / hours(1));
   Hour& hour = kind.hours.back();
-  hour.known_ms += static_cast<std::int32_t>(span / milliseconds(1));
+  hour.measured_ms += static_cast<std::int32_t>(span / milliseconds(1));
   if (most.memory) hour.memory = std::max(hour.memory, static_cast<float>(*most.memory));
   kind.cpus.add(most.cpus, span);
   kind.throttled.add(most.throttled, span);
@@ -143,17 +143,17 @@ std::vector<UsePoint> UseHistory::points(Time now) const {
 std::vector<UsePeaks> UseHistory::peaks(Time now) const {
   std::vector<UsePeaks> all;
   for (const Kind& kind : kinds_) {
-    UsePeaks its{.companion = kind.companion, .latest = kind.latest, .figures = kind.terms};
-    UseFigures& most = its.figures;
+    UsePeaks entry{.companion = kind.companion, .latest = kind.latest, .figures = kind.newest};
+    UseFigures& most = entry.figures;
     most.cpus = most.throttled = most.memory = std::nullopt;
     for (const Hour& hour : kind.hours) {
       if (now - (Time{} + hours(hour.hour)) >= kLength) continue;
-      its.known = its.known + milliseconds(hour.known_ms);
+      entry.measured_for = entry.measured_for + milliseconds(hour.measured_ms);
       most.cpus = std::max(most.cpus, known_use(hour.cpus));
       most.throttled = std::max(most.throttled, known_use(hour.throttled));
       most.memory = std::max(most.memory, known_use(hour.memory));
     }
-    if (its.known > Duration{}) all.push_back(std::move(its));
+    if (entry.measured_for > Duration{}) all.push_back(std::move(entry));
   }
   return all;
 }

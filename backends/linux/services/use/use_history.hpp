@@ -51,7 +51,7 @@ class UseHistory {
   };
   struct Hour {
     std::int32_t hour = 0;
-    std::int32_t known_ms = 0;
+    std::int32_t measured_ms = 0;
     float cpus = kUnknown;
     float throttled = kUnknown;
     float memory = kUnknown;
@@ -59,7 +59,7 @@ class UseHistory {
   struct Kind {
     std::string companion;
     // The figures of the newest container of this kind, which supply the requests and limits.
-    UseFigures terms = {};
+    UseFigures newest = {};
     Time latest = {};
     // `cpus` and `throttled` accumulate until they cover kStep. Then they are added to the hour's
     // peaks and reset.

@@ -58,10 +58,10 @@ void add_present_use(const UseSnapshot::Service& service, bool with_instances, S
 
 }  // namespace
 
-void UseLedger::hear(HeardUse heard) {
-  auto report = decoded_use(heard.bytes);
+void UseLedger::add_report(ReceivedUse received) {
+  auto report = decoded_use(received.bytes);
   if (!report) return;
-  const auto known = std::make_shared<UseReport>(std::move(heard.expected));
+  const auto known = std::make_shared<UseReport>(std::move(received.expected));
   keep_reported(
       known->containers, report->containers,
       [](const ContainerUse& one) {
@@ -74,7 +74,7 @@ void UseLedger::hear(HeardUse heard) {
       [](const VolumeUse& from, VolumeUse& to) {
         to.used = std::min(from.used, kUsedBytesMax * 8);
       });
-  agents_[known->agent] = {known, heard.at};
+  agents_[known->agent] = {known, received.at};
 }
 
 void UseLedger::advance(Time now) {
@@ -82,7 +82,7 @@ void UseLedger::advance(Time now) {
   std::vector<std::shared_ptr<const UseReport>> reports;
   reports.reserve(agents_.size());
   for (const auto& [id, agent] : agents_) reports.push_back(agent.report);
-  before_ = std::exchange(snapshot_, std::make_shared<UseSnapshot>(std::move(reports)));
+  previous_ = std::exchange(snapshot_, std::make_shared<UseSnapshot>(std::move(reports)));
   const Duration since = now - std::exchange(advanced_, now).value_or(now);
   const Duration span = std::clamp(since, milliseconds(1), kUseReportLifetime);
   std::vector<const UseSnapshot::Services::value_type*> new_ones;
@@ -122,7 +122,7 @@ void UseLedger::make_room(std::size_t wanted, Time now) {
   }
 }
 
-std::map<std::string, ServiceUse> UseLedger::services_of(const UseQuestion::Framework& framework,
+std::map<std::string, ServiceUse> UseLedger::services_of(const UseQuery::Framework& framework,
                                                          const std::string& only) const {
   std::map<std::string, ServiceUse> all;
   const auto is_asked = [&](std::string_view name) { return only.empty() || name == only; };
@@ -154,9 +154,9 @@ std::map<std::string, ServiceUse> UseLedger::services_of(const UseQuestion::Fram
   return all;
 }
 
-std::vector<ServiceUse> UseLedger::answer(const UseQuestion& question, Time now, Time wall) const {
+std::vector<ServiceUse> UseLedger::answer(const UseQuery& question, Time now, Time wall) const {
   std::vector<ServiceUse> all;
-  for (const UseQuestion::Framework& framework : question.frameworks) {
+  for (const UseQuery::Framework& framework : question.frameworks) {
     for (auto& [name, found] : services_of(framework, question.service)) {
       ServiceUse& use = all.emplace_back(framework.names);
       use.name = name;

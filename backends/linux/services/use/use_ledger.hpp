@@ -23,14 +23,14 @@ namespace services {
 struct ServiceStatus;
 }
 
-struct HeardUse {
+struct ReceivedUse {
   // The tasks and volumes that the master has on the agent, with their requests and sizes.
   UseReport expected;
   std::string bytes;  // The encoded UseReport that the agent has sent.
   Time at;
 };
 
-struct UseQuestion {
+struct UseQuery {
   struct Framework {
     FrameworkId id;
     // The names to copy into the answer. Only `space`, `framework_id` and `framework` are set.
@@ -54,7 +54,7 @@ class UseLedger {
   explicit UseLedger(std::size_t histories_max = kHistoriesMax) : histories_max_(histories_max) {}
 
   // Records an agent's report, which replaces its previous report. A damaged report is ignored.
-  void hear(HeardUse heard);
+  void add_report(ReceivedUse received);
   // Builds a new snapshot from the latest reports, and adds it to the histories.
   void advance(Time now);
 
@@ -62,8 +62,7 @@ class UseLedger {
   [[nodiscard]] bool empty() const { return agents_.empty() && histories_.empty(); }
   // Returns the use of the services that `question` asks for. `wall` is the wall-clock time that
   // corresponds to `now`.
-  [[nodiscard]] std::vector<ServiceUse> answer(const UseQuestion& question, Time now,
-                                               Time wall) const;
+  [[nodiscard]] std::vector<ServiceUse> answer(const UseQuery& question, Time now, Time wall) const;
 
  private:
   using Key = std::pair<FrameworkId, std::string>;
@@ -75,8 +74,8 @@ class UseLedger {
   void make_room(std::size_t wanted, Time now);
   // Returns the framework's services by name, or only the service `only` if that is not empty. In
   // the values, only `volumes` is set.
-  [[nodiscard]] std::map<std::string, ServiceUse> services_of(
-      const UseQuestion::Framework& framework, const std::string& only) const;
+  [[nodiscard]] std::map<std::string, ServiceUse> services_of(const UseQuery::Framework& framework,
+                                                              const std::string& only) const;
 
   std::size_t histories_max_;
   std::map<AgentId, Reported> agents_;
@@ -84,7 +83,7 @@ class UseLedger {
   std::shared_ptr<const UseSnapshot> snapshot_ = std::make_shared<UseSnapshot>();
   // The previous snapshot. It is kept so that the ledger frees it in the background, and not a
   // reader.
-  std::shared_ptr<const UseSnapshot> before_;
+  std::shared_ptr<const UseSnapshot> previous_;
   std::optional<Time> advanced_;
 };
 

@@ -38,14 +38,14 @@ std::optional<UseReport> decoded_use(std::string_view bytes) {
   return decoded_use_part<UseReport>(bytes);
 }
 
-bool keeps_services(const FrameworkInfo& framework) {
+bool runs_services(const FrameworkInfo& framework) {
   const Duration mark = framework.failover_timeout;
   return mark == kNamespaceFailoverTimeout || mark == services::kFailoverTimeout ||
          mark == kHeldFailoverTimeout;
 }
 
-bool is_of_instance(const Text& task, const Ref<FrameworkInfo>& owner) {
-  if (owner && !keeps_services(*owner)) return false;
+bool is_instance_task(const Text& task, const Ref<FrameworkInfo>& owner) {
+  if (owner && !runs_services(*owner)) return false;
   // Also check the form of the name. Marathon uses the same failover timeout as a state folder, but
   // has task names such as `web.4e5f-...`.
   const std::string_view name = task.view();

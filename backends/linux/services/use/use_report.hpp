@@ -63,9 +63,9 @@ struct UseReport {
 [[nodiscard]] std::optional<UseReport> decoded_use(std::string_view bytes);
 
 // Returns true if the framework runs a namespace or the services of a state folder.
-[[nodiscard]] bool keeps_services(const FrameworkInfo& framework);
+[[nodiscard]] bool runs_services(const FrameworkInfo& framework);
 // Returns true if the task belongs to an instance of a service. `owner` is the task's framework. If
 // it is null, only the task's name is checked.
-[[nodiscard]] bool is_of_instance(const Text& task, const Ref<FrameworkInfo>& owner);
+[[nodiscard]] bool is_instance_task(const Text& task, const Ref<FrameworkInfo>& owner);
 
 }  // namespace meseta

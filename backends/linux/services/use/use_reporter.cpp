@@ -10,7 +10,7 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kUseLookPause = seconds(1);
+constexpr Duration kUsePollPause = seconds(1);
 // The pause after a measurement is this many times its duration, up to kUseReportInterval. A
 // measurement can be slow, because an agent without cgroups reads all of /proc even for one
 // instance.
@@ -20,25 +20,25 @@ constexpr std::int64_t kPausePerMeasurement = 20;
 
 UseReporter::UseReporter(Options options) : options_(std::move(options)) { report_and_pause({}); }
 
-void UseReporter::follow_tasks() {
+void UseReporter::sync_meters() {
   std::map<TaskId, UseMeter> before = std::exchange(meters_, {});
   for (const RunTask& run : options_.agent.launched()) {
-    if (!is_of_instance(run.task->name, options_.agent.owners().find(run.framework))) continue;
+    if (!is_instance_task(run.task->name, options_.agent.owners().find(run.framework))) continue;
     const TaskId task{run.framework, run.task->name};
     if (!meters_.insert(before.extract(task)).inserted) meters_.try_emplace(task);
   }
-  news_ = news_ || !before.empty();
+  changed_ = changed_ || !before.empty();
 }
 
-void UseReporter::look() {
+void UseReporter::measure() {
   const Clock& clock = options_.reactor.clock();
   const Time begun = clock.now();
-  follow_tasks();
-  volumes_.follow(options_.agent.total());
+  sync_meters();
+  volumes_.update(options_.agent.total());
   const bool all = all_due_ <= begun;
   if (all) {
     all_due_ = begun + kUseReportInterval;
-    news_ = news_ || !volumes_.known().empty();
+    changed_ = changed_ || !volumes_.known().empty();
   }
   std::vector<TaskId> tasks;
   for (const auto& [task, meter] : meters_) {
@@ -49,7 +49,7 @@ void UseReporter::look() {
       options_.node, tasks, [this, tasks, begun, &clock](auto found) {
         for (std::size_t i = 0; i < tasks.size(); ++i) {
           UseMeter& meter = meters_[tasks[i]];
-          news_ = news_ || found[i] || meter.measurements() > 0;
+          changed_ = changed_ || found[i] || meter.measurements() > 0;
           found[i] ? meter.add(found[i]->usage, clock.now()) : void(meter = {});
         }
         report_and_pause(clock.now() - begun);
@@ -57,10 +57,10 @@ void UseReporter::look() {
 }
 
 void UseReporter::report_and_pause(Duration took) {
-  options_.reactor.after(std::clamp(took * kPausePerMeasurement, kUseLookPause, kUseReportInterval),
-                         [this] { look(); });
-  news_ = volumes_.take_news() || news_;
-  if (!options_.agent.registered() || !std::exchange(news_, false)) return;
+  options_.reactor.after(std::clamp(took * kPausePerMeasurement, kUsePollPause, kUseReportInterval),
+                         [this] { measure(); });
+  changed_ = volumes_.take_changed() || changed_;
+  if (!options_.agent.registered() || !std::exchange(changed_, false)) return;
   UseReport report{.agent = options_.agent.id(), .volumes = volumes_.known()};
   for (const auto& [task, meter] : meters_) {
     if (meter.measurements() > 0)

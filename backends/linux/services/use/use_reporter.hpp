@@ -37,8 +37,8 @@ class UseReporter {
   UseReporter& operator=(const UseReporter&) = delete;
 
  private:
-  void follow_tasks();
-  void look();
+  void sync_meters();
+  void measure();
   // Sends a report if anything has changed, and schedules the next measurement. `took` is the
   // duration of the measurement that has just finished.
   void report_and_pause(Duration took);
@@ -47,7 +47,7 @@ class UseReporter {
   VolumeWalks volumes_{options_.reactor, options_.work};
   std::map<TaskId, UseMeter> meters_;
   Time all_due_;
-  bool news_ = false;
+  bool changed_ = false;
 };
 
 }  // namespace meseta

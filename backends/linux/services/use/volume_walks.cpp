@@ -23,7 +23,7 @@ constexpr std::int64_t kPausePerWalk = 100;
 
 }  // namespace
 
-void VolumeWalks::follow(const Resources& total) {
+void VolumeWalks::update(const Resources& total) {
   const Time now = reactor_.clock().now();
   Resources marked;
   total.for_each([&](const Resource& one) {
@@ -33,10 +33,10 @@ void VolumeWalks::follow(const Resources& total) {
   for (const PersistentVolume& volume : persistent_volumes_in(marked)) {
     const std::string folder = volume.folder(work_);
     const auto old = before.find(folder);
-    const bool stays = old != before.end() && old->second.id == volume.id;
-    volumes_[folder] = stays ? old->second : Volume{volume.id, now, now};
+    const bool is_kept = old != before.end() && old->second.id == volume.id;
+    volumes_[folder] = is_kept ? old->second : Volume{volume.id, now, now};
   }
-  news_ = news_ || volumes_.size() < before.size();
+  changed_ = changed_ || volumes_.size() < before.size();
   const auto next =
       std::ranges::min_element(volumes_, {}, [](const auto& one) { return one.second.due; });
   if (!walking_ && next != volumes_.end() && next->second.due <= now) walk(next->first);
@@ -65,7 +65,7 @@ void VolumeWalks::walk(const std::string& folder) {
         const Duration earned = outcome->took * (kPausePerWalk * std::ssize(volumes_));
         volume.due = now + std::max(earned, std::clamp(now - volume.found, kFirstWalkPause,
                                                        kUsualWalkPause));
-        if (std::exchange(volume.used, outcome->used) != outcome->used) news_ = true;
+        if (std::exchange(volume.used, outcome->used) != outcome->used) changed_ = true;
       });
 }
 

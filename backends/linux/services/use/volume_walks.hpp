@@ -22,10 +22,10 @@ class VolumeWalks {
 
   // Updates the list of volumes from `total`, the agent's resources, and starts a walk if one is
   // due.
-  void follow(const Resources& total);
+  void update(const Resources& total);
   [[nodiscard]] std::vector<VolumeUse> known() const;
   // Returns true if the result of known() has changed since the last call of this function.
-  [[nodiscard]] bool take_news() { return std::exchange(news_, false); }
+  [[nodiscard]] bool take_changed() { return std::exchange(changed_, false); }
 
  private:
   struct Volume {
@@ -41,7 +41,7 @@ class VolumeWalks {
   std::string work_;
   std::map<std::string, Volume> volumes_;  // The volumes, keyed by the path of their folder.
   bool walking_ = false;
-  bool news_ = false;
+  bool changed_ = false;
 };
 
 }  // namespace meseta

@@ -14,9 +14,10 @@ namespace {
 std::string need_text(const Route& route) {
   constexpr std::array kNames{"nothing",   "read",  "change", "log",
                               "framework", "agent", "call",   "own"};
-  const std::string get = kNames.at(static_cast<std::size_t>(route.get));
-  return route.get == route.other ? get
-                                  : get + ", " + kNames.at(static_cast<std::size_t>(route.other));
+  const std::string get = kNames.at(static_cast<std::size_t>(route.get_right));
+  return route.get_right == route.non_get_right
+             ? get
+             : get + ", " + kNames.at(static_cast<std::size_t>(route.non_get_right));
 }
 
 std::string roles_text(const Route& route) {

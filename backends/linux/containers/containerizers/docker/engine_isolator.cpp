@@ -79,7 +79,7 @@ Result<void> EngineIsolator::reconnect(const ContainerPlan& plan) const {
       return refuse("the agent cannot see the container's process");
     ::unlink(folder.namespace_path().c_str());
     private_network::follow_hosts_file_of(process, folder.path() + "/hosts");
-    TRY(inside->keep_at(folder.namespace_path()));
+    TRY(inside->bind_mount_at(folder.namespace_path()));
   }
   return member->connect(folder.path());
 }

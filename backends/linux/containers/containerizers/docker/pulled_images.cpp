@@ -111,7 +111,8 @@ bool PulledImages::make_room(std::int64_t free_milli) const {
   const std::string root = info->value("DockerRootDir");
   bool has_removed = false;
   for (const auto& [seconds, nanoseconds, id] : by_use) {
-    const auto used_milli = static_cast<std::int64_t>(1'000 * DiskRoom::of(root).used());
+    const auto used_milli =
+        static_cast<std::int64_t>(1'000 * DiskCapacity::of(root).used_fraction());
     if (free_milli < kAll && 1'000 - used_milli >= free_milli) break;
     has_removed = remove(id) || has_removed;
   }

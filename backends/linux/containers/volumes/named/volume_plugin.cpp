@@ -91,7 +91,8 @@ const JsonValue& plugin_field(const JsonValue& object, const char* name) {
   static const JsonValue kMissing;
   for (std::size_t i = 0; i < object.keys.size(); ++i) {
     const JsonValue& value = object.items[i];
-    if (same_name(object.keys[i], name) && value.kind != JsonValue::Kind::Null) return value;
+    if (equals_ignoring_case(object.keys[i], name) && value.kind != JsonValue::Kind::Null)
+      return value;
   }
   return kMissing;
 }

@@ -10,7 +10,7 @@ namespace {
 bool sends_records(const HttpRequest& head) {
   const std::string_view type = head.header("Content-Type");
   return head.method == "POST" &&
-         same_name(type.substr(0, type.find_first_of("; ")), api::kRecordIoType);
+         equals_ignoring_case(type.substr(0, type.find_first_of("; ")), api::kRecordIoType);
 }
 
 }  // namespace
@@ -44,7 +44,7 @@ bool AgentApi::only_for_agents(const HttpRequest& head) const {
 std::optional<HttpServer::Admission> AgentApi::admission(const HttpRequest& head) const {
   if (!only_for_agents(head)) return std::nullopt;
   return HttpServer::Admission{
-      .body = accounts::find_route(accounts::Server::Agent, head.path).body_max,
+      .body_bytes_max = accounts::find_route(accounts::Server::Agent, head.path).body_max,
       .streamed = sends_records(head)};
 }
 
@@ -70,7 +70,8 @@ void AgentApi::serve(const HttpRequest& request, const std::shared_ptr<HttpExcha
   if (!call) {
     // An invalid call may have been meant as a change, so authenticate the client as for a change.
     // An unauthenticated client gets 401 instead of 400.
-    const auto unknown = options_.daemon_calls.access().refusal(accounts::Need::Change, request);
+    const auto unknown =
+        options_.daemon_calls.access().refusal(accounts::RequiredRight::Change, request);
     const bool known = !unknown || options_.executors.container_of(request);
     return exchange->answer(known ? refused(400, call.error().message) : *unknown);
   }
@@ -81,7 +82,7 @@ void AgentApi::serve(const HttpRequest& request, const std::shared_ptr<HttpExcha
   const auto encodings = call_encodings(request);
   if (!encodings) return exchange->answer(encodings.error());
   if (options_.daemon_calls.handle(request, *encodings, exchange)) return;
-  if (auto no = options_.daemon_calls.access().refusal(accounts::Need::Read, request))
+  if (auto no = options_.daemon_calls.access().refusal(accounts::RequiredRight::Read, request))
     return exchange->answer(*no);
   if (!call->unsupported_reason.empty())
     return exchange->answer(refused(501, call->unsupported_reason));

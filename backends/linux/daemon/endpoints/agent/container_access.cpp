@@ -32,7 +32,8 @@ tl::expected<Subject, HttpResponse> ContainerAccess::authenticate(
         "principals that may run programs on it");
   }
   const accounts::RouteAccess access(security_, accounts::Server::Agent);
-  if (auto no = access.refusal(accounts::Need::Principal, request)) return tl::unexpected(*no);
+  if (auto no = access.refusal(accounts::RequiredRight::Principal, request))
+    return tl::unexpected(*no);
   if (clients.all || clients.admins.contains(request.principal.value_or("")))
     return subject_of(request);
   return forbidden(

@@ -12,7 +12,7 @@ namespace meseta {
 tl::expected<StreamFormat, HttpResponse> stream_format(const HttpRequest& request) {
   const std::string accept = request.header_list("Accept");
   const bool framed = accept.find(api::kRecordIoType) != std::string_view::npos;
-  const auto encoding = accepted(framed ? request.header_list("Message-Accept") : accept);
+  const auto encoding = accepted_encoding(framed ? request.header_list("Message-Accept") : accept);
   if (!encoding) {
     return tl::unexpected(
         refused(406,

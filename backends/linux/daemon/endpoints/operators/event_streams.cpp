@@ -125,7 +125,7 @@ void EventStreams::send_heartbeats() {
   for (const Shared& subscriber : open_) {
     const Time now = reactor_.clock().now();
     if (now - subscriber->busy_since.value_or(now) > sources_.stalled_max)
-      subscriber->stream->cut();
+      subscriber->stream->abort();
     if (sources_.info.paused()) continue;
     subscriber->heartbeat_due = true;
     wake(subscriber);

@@ -42,7 +42,7 @@ SavedSetting MasterSettings::saved_whitelist() const {
 
 Result<void> MasterSettings::set_acls(const std::string& json) {
   return parse_acls_json(json).and_then([&](Acls acls) {
-    if (options_.has_accounts) accounts::leave_to_policy(acls);
+    if (options_.has_accounts) accounts::defer_to_policy(acls);
     return master_.set_acls(acls);
   });
 }
@@ -109,7 +109,7 @@ void MasterSettings::send_whitelist() {
   if (!whitelist_ && !configured_whitelist_) return;
   reactor_.loop().post(node_, UpdateWhitelist{.hostnames = whitelist_},
                        reactor_.loop_clock().now());
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 void MasterSettings::configure_whitelist(const std::vector<Text>& hostnames) {
@@ -150,7 +150,7 @@ void MasterSettings::put(std::string_view path, const std::string& json, const S
     if (auto done = set_acls(json); !done) return answer(refused(400, done.error().message));
     session_.log_change("update_acls", client, {});
     // After this turn, EventStreams notices the new ACLs and closes the streams of all subscribers.
-    reactor_.turn();
+    reactor_.schedule_turn();
     return save(saved_acls(), json, answer);
   }
   if (path == "/rate-limits") {

@@ -120,7 +120,7 @@ std::optional<HttpResponse> refusal_by_namespace(const OperatorEndpoint::Parts& 
         parts.master.authorizer().grants(subject_of(request), action, {.value = owner})) {
       return std::nullopt;
     }
-    if (auto no = parts.daemon_calls.access().refusal(accounts::Need::Principal, request))
+    if (auto no = parts.daemon_calls.access().refusal(accounts::RequiredRight::Principal, request))
       return no;
     return refused(403, what + " of another principal, and no " + std::string(name_of(action)) +
                             " ACL permits the caller");
@@ -208,7 +208,8 @@ void OperatorEndpoint::call(const HttpRequest& request,
   auto read = api::read_master_call(request.body, encodings->call);
   if (!read) return exchange->answer(refused(400, read.error().message));
   auto* const wanted = std::get_if<api::MasterChange>(&*read);
-  const accounts::Need need = wanted != nullptr ? accounts::Need::Change : accounts::Need::Read;
+  const accounts::RequiredRight need =
+      wanted != nullptr ? accounts::RequiredRight::Change : accounts::RequiredRight::Read;
   if (auto no = parts_.daemon_calls.access().refusal(need, request)) return exchange->answer(*no);
   const Subject client = subject_of(request);
   const api::Encoding encoding = encodings->answer;

@@ -186,7 +186,7 @@ void OperatorSession::forward(std::uint64_t call) {
         router_.deliver(session_, reactor_.loop().dispatcher().bodies().make(std::move(message)));
       },
       waiting.change.message);
-  reactor_.turn();
+  reactor_.schedule_turn();
 }
 
 // Sends the waiting quota calls that are not blocked any more. forward() may run an answer callback

@@ -13,7 +13,7 @@ constexpr std::size_t kLongAnswerTasksMin = 100'000;  // Tasks.
 
 HttpResponse response_in_pieces(const UnreadAnswer& pieces, api::Encoding encoding) {
   HttpResponse response = encoded_response({}, encoding);
-  response.rest = [pieces](std::string& text) {
+  response.next_part = [pieces](std::string& text) {
     text += pieces->front();
     pieces->pop_front();
     return pieces->empty() ? HttpPart::Last : HttpPart::More;

@@ -198,7 +198,7 @@ bool ExecutorReceiver::defer(const TaskEnded& ended) {
   host_.reactor.after(kDeferredEndInterval, [this, ended] {
     if (defer(ended)) return;
     host_.reactor.loop().post(host_.agent, TaskEnded(ended), host_.reactor.clock().now());
-    host_.reactor.turn();
+    host_.reactor.schedule_turn();
   });
   return true;
 }

@@ -54,7 +54,7 @@ class EtcdConnections::Attempt : public std::enable_shared_from_this<Attempt> {
   Attempt(const Attempt&) = delete;
   Attempt& operator=(const Attempt&) = delete;
   ~Attempt() {
-    if (connection_) connection_->socket()->cut();
+    if (connection_) connection_->socket()->abort();
   }
 
   void start() {
@@ -92,7 +92,7 @@ class EtcdConnections::Attempt : public std::enable_shared_from_this<Attempt> {
 
   void read() {
     deadline_ = socket_time_in(silence_max_);
-    if (!connection_->whole()) {
+    if (!connection_->is_complete()) {
       return connection_->read_body(connection_->body().size() + kEtcdProgressBytes,
                                     then(&Attempt::read));
     }
@@ -155,7 +155,7 @@ class EtcdConnections::Race {
     return socket_time_in(plan_.head_start.value_or(Duration{}));
   }
 
-  void hasten_next(Lane& lane, Socket::Clock::time_point due) {
+  void start_next_by(Lane& lane, Socket::Clock::time_point due) {
     if (&lane == &lanes_.back()) return;
     if (Lane& next = *std::next(&lane); next.error.empty()) next.due = std::min(next.due, due);
   }
@@ -163,7 +163,7 @@ class EtcdConnections::Race {
   void start(Lane& lane) {
     lane.attempt = std::make_shared<Attempt>(owner_, lane.server, request_, plan_.silence_max);
     lane.attempt->start();
-    hasten_next(lane, after_head_start());
+    start_next_by(lane, after_head_start());
   }
 
   // Starts the lane's attempt when it is due, and handles the result of a finished attempt. Returns
@@ -178,7 +178,7 @@ class EtcdConnections::Race {
     lane.error = owner_.access_.url.servers[lane.server] + ": " + answer.error().message;
     answered_ = answered_ || answer.error().answered;
     lane.due = after_head_start();
-    hasten_next(lane, now);
+    start_next_by(lane, now);
     return {};
   }
 

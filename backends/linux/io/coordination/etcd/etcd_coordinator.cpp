@@ -75,7 +75,7 @@ class EtcdCoordinator final : public Coordinator {
   }
 
   Result<std::vector<std::string>> part_names() override {
-    const auto keys = range(parts_, end_of(parts_), Reading::Names);
+    const auto keys = range(parts_, prefix_end(parts_), Reading::Names);
     TRY(keys);
     std::vector<std::string> names;
     for (const Key& key : *keys) names.push_back(key.name);
@@ -111,7 +111,7 @@ class EtcdCoordinator final : public Coordinator {
     }
     const auto answer = gateway_.send(
         "kv/txn", json_object({{"compare", json_array(fence)}, {"success", json_array(steps)}}),
-        EtcdGateway::Repeat::Never);
+        EtcdGateway::Retry::Never);
     if (!answer) return outcome_of(answer.error(), change);
     simdjson::dom::parser parser;
     const EtcdJson json = parser.parse(*answer);
@@ -121,7 +121,7 @@ class EtcdCoordinator final : public Coordinator {
     return {.kind = succeeded ? Outcome::Kind::Done : Outcome::Kind::Conflict, .version = revision};
   }
 
-  Result<Duration> stand(const std::string& token, const std::string& info) override {
+  Result<Duration> join_election(const std::string& token, const std::string& info) override {
     const std::int64_t ttl = (timeout_ + milliseconds(999)) / seconds(1);
     const auto granted = gateway_.ask("lease/grant", json_object({{"TTL", std::to_string(ttl)}}));
     TRY(granted);
@@ -153,7 +153,7 @@ class EtcdCoordinator final : public Coordinator {
     return true;
   }
 
-  void leave() override {
+  void leave_election() override {
     if (lease_ != 0) static_cast<void>(gateway_.ask("lease/revoke", lease_request()));
     lease_ = 0;
   }
@@ -161,7 +161,7 @@ class EtcdCoordinator final : public Coordinator {
   Result<std::vector<ElectionEntry>> election_entries() override {
     const auto keys = masters();
     TRY(keys);
-    const auto reports = range(reports_, end_of(reports_));
+    const auto reports = range(reports_, prefix_end(reports_));
     TRY(reports);
     std::vector<ElectionEntry> election_entries;
     for (const Key& key : *keys) {
@@ -191,7 +191,7 @@ class EtcdCoordinator final : public Coordinator {
     std::int64_t revision = 0;
   };
 
-  static std::string end_of(std::string prefix) {
+  static std::string prefix_end(std::string prefix) {
     ++prefix.back();
     return prefix;
   }
@@ -233,7 +233,7 @@ class EtcdCoordinator final : public Coordinator {
 
   Result<std::vector<Key>> range(const std::string& first, const std::string& end,
                                  Reading reading = Reading::Values) {
-    using Repeat = EtcdGateway::Repeat;
+    using Repeat = EtcdGateway::Retry;
     const auto answer =
         gateway_.ask("kv/range",
                      json_object({{"key", etcd_bytes(first)},
@@ -265,7 +265,7 @@ class EtcdCoordinator final : public Coordinator {
   }
 
   Result<std::vector<Key>> masters() {
-    auto keys = range(masters_, end_of(masters_), Reading::Watched);
+    auto keys = range(masters_, prefix_end(masters_), Reading::Watched);
     TRY(keys);
     std::sort(keys->begin(), keys->end(),
               [](const Key& a, const Key& b) { return a.created < b.created; });

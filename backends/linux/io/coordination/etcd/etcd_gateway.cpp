@@ -21,11 +21,11 @@ constexpr int kLoginsInCallMax = 2;
 
 }  // namespace
 
-EtcdConnections::Plan EtcdGateway::plan_for(Repeat repeat) const {
+EtcdConnections::Plan EtcdGateway::plan_for(Retry repeat) const {
   EtcdConnections::Plan plan{
       .silence_max = std::clamp(access_.session_timeout / 4, seconds(1), kEtcdSilenceMax)};
-  if (repeat == Repeat::OnFailure) plan.head_start = plan.silence_max;
-  if (repeat == Repeat::OnDelay) {
+  if (repeat == Retry::OnFailure) plan.head_start = plan.silence_max;
+  if (repeat == Retry::OnDelay) {
     plan.head_start = std::min(access_.session_timeout / 20, kEtcdHeadStartMax);
   }
   return plan;
@@ -91,7 +91,7 @@ EtcdFailure EtcdGateway::with_advice(EtcdFailure failure) const {
   return failure;
 }
 
-EtcdAnswer EtcdGateway::send(const std::string& call, const std::string& request, Repeat repeat) {
+EtcdAnswer EtcdGateway::send(const std::string& call, const std::string& request, Retry repeat) {
   for (int logins = 0;; ++logins) {
     EtcdAnswer used = token();
     if (!used) return used;
@@ -107,7 +107,7 @@ EtcdAnswer EtcdGateway::send(const std::string& call, const std::string& request
 }
 
 Result<std::string> EtcdGateway::ask(const std::string& call, const std::string& request,
-                                     Repeat repeat) {
+                                     Retry repeat) {
   EtcdAnswer answer = send(call, request, repeat);
   if (!answer) return refuse(answer.error().message);
   return *std::move(answer);

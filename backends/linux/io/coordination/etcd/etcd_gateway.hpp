@@ -25,7 +25,7 @@ class EtcdGateway {
  public:
   // Says when a call is also sent to the next server: never, after the current server has failed or
   // timed out, or already after a short delay.
-  enum class Repeat : std::uint8_t { Never, OnFailure, OnDelay };
+  enum class Retry : std::uint8_t { Never, OnFailure, OnDelay };
   struct Route {
     std::string server;
     std::string token;
@@ -35,14 +35,14 @@ class EtcdGateway {
 
   // Sends a call to etcd and returns the answer. `call` is a path below /v3, such as `kv/txn`. The
   // request and the answer are JSON.
-  [[nodiscard]] EtcdAnswer send(const std::string& call, const std::string& request, Repeat repeat);
+  [[nodiscard]] EtcdAnswer send(const std::string& call, const std::string& request, Retry repeat);
   [[nodiscard]] Result<std::string> ask(const std::string& call, const std::string& request,
-                                        Repeat repeat = Repeat::OnDelay);
+                                        Retry repeat = Retry::OnDelay);
   // Returns the server and the token that the next call would use.
   [[nodiscard]] Route route();
 
  private:
-  [[nodiscard]] EtcdConnections::Plan plan_for(Repeat repeat) const;
+  [[nodiscard]] EtcdConnections::Plan plan_for(Retry repeat) const;
   [[nodiscard]] EtcdAnswer post(const HttpRequest& request, EtcdConnections::Plan plan);
   [[nodiscard]] EtcdAnswer token();
   [[nodiscard]] EtcdAnswer log_in();

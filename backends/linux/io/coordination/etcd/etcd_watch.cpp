@@ -29,7 +29,7 @@ void EtcdWatch::set(const EtcdGateway::Route& route, const std::string& request)
   });
   boost::asio::post(io_, [this, route, request] {
     if (connection_ && server_ == route.server) return;
-    if (connection_) connection_->socket()->cut();
+    if (connection_) connection_->socket()->abort();
     server_ = route.server;
     request_ = etcd_request("watch", request, route.token);
     set_at_ = Socket::Clock::now();
@@ -54,7 +54,7 @@ void EtcdWatch::connected() {
 void EtcdWatch::answered() {
   if (connection_->head().status != 200) return end();
   connection_->socket()->expires_never();
-  connection_->socket()->probe_peer();
+  connection_->socket()->enable_keepalive();
   read();
 }
 
@@ -66,14 +66,14 @@ void EtcdWatch::read() {
   const std::string_view lines(body.data(), body.rfind('\n') + 1);
   const auto has = [&](const char* name) { return lines.find(name) != std::string_view::npos; };
   if (has("\"events\":")) changed_();
-  if (has("\"canceled\":") || has("\"error\":") || connection_->whole()) return end();
+  if (has("\"canceled\":") || has("\"error\":") || connection_->is_complete()) return end();
   body.erase(0, lines.size());
   if (body.size() > kEtcdEventBytesMax) return end();
   connection_->read_body(body.size() + 1, then(&EtcdWatch::read));
 }
 
 void EtcdWatch::end() {
-  std::exchange(connection_, nullptr)->socket()->cut();
+  std::exchange(connection_, nullptr)->socket()->abort();
   if (Socket::Clock::now() - set_at_ >= kEtcdWatchLifeMin) changed_();
 }
 

@@ -26,14 +26,14 @@ class ZooKeeperCoordinator final : public Coordinator {
   ZooKeeperCoordinator(const StoreAccess& access, std::function<void()> changed)
       : access_(access),
         changed_(std::move(changed)),
-        own_(access.url.path + "/meseta"),
+        own_folder_(access.url.path + "/meseta"),
         old_clients_(access.url.path + "/v0") {}
 
   Result<Head> head() override {
     const auto session = connected();
     TRY(session);
-    (*session)->catch_up(own_);
-    const auto nodes = (*session)->nodes(own_, std::vector<std::string>{"head"});
+    (*session)->sync(own_folder_);
+    const auto nodes = (*session)->nodes(own_folder_, std::vector<std::string>{"head"});
     TRY(nodes);
     const Session::Node& node = nodes->front();
     return node.exists ? Head{node.bytes, node.version} : Head{};
@@ -42,7 +42,7 @@ class ZooKeeperCoordinator final : public Coordinator {
   Result<std::vector<std::string>> part_names() override {
     const auto session = connected();
     TRY(session);
-    return (*session)->children(own_ + "/parts");
+    return (*session)->children(own_folder_ + "/parts");
   }
 
   // A read of many parts uses a separate session. A session answers requests in order, so on a slow
@@ -51,8 +51,8 @@ class ZooKeeperCoordinator final : public Coordinator {
     constexpr std::size_t kSharingPartsMax = 4;
     const auto session = names.size() > kSharingPartsMax ? Session::open(access_, {}) : connected();
     TRY(session);
-    (*session)->catch_up(own_);
-    const auto nodes = (*session)->nodes(own_ + "/parts", names);
+    (*session)->sync(own_folder_);
+    const auto nodes = (*session)->nodes(own_folder_ + "/parts", names);
     TRY(nodes);
     std::string bytes;
     for (const Session::Node& node : *nodes) {
@@ -66,35 +66,37 @@ class ZooKeeperCoordinator final : public Coordinator {
     const auto session = connected();
     if (!session) return {.why = session.error().message};
     if (!change.head.version) {
-      if (Outcome made = make_folders(**session); made.kind != Outcome::Kind::Done) return made;
+      if (Outcome outcome = make_folders(**session); outcome.kind != Outcome::Kind::Done)
+        return outcome;
     }
-    const std::string parts = own_ + "/parts/";
+    const std::string parts = own_folder_ + "/parts/";
     std::vector<Session::Step> steps;
     if (!change.election_entry.empty())
-      steps.push_back({Kind::Check, own_ + "/reports/" + change.election_entry});
+      steps.push_back({Kind::Check, own_folder_ + "/reports/" + change.election_entry});
     for (const std::string& name : change.removed) steps.push_back({Kind::Remove, parts + name});
     if (change.created) {
       steps.push_back({Kind::Create, parts + change.created->name, change.created->bytes});
     }
-    steps.push_back({change.head.version ? Kind::Set : Kind::Create, own_ + "/head",
+    steps.push_back({change.head.version ? Kind::Set : Kind::Create, own_folder_ + "/head",
                      change.head.text, static_cast<std::int32_t>(change.head.version.value_or(0))});
     return (*session)->apply(steps);
   }
 
-  Result<Duration> stand(const std::string& token, const std::string& info) override {
+  Result<Duration> join_election(const std::string& token, const std::string& info) override {
     const auto session = connected();
     TRY(session);
-    if (const Outcome made = make_folders(**session); made.kind != Outcome::Kind::Done) {
-      return refuse(made.why);
+    if (const Outcome folders_outcome = make_folders(**session);
+        folders_outcome.kind != Outcome::Kind::Done) {
+      return refuse(folders_outcome.why);
     }
     const Session::Step for_clients{.kind = Kind::Create,
                                     .path = access_.url.path + "/" + std::string(kJsonInfoLabel),
                                     .bytes = info,
                                     .ephemeral = true,
-                                    .numbered = true,
+                                    .sequential = true,
                                     .for_all_readers = true};
-    entered_in_ = *session;
-    report_path_ = own_ + "/reports/" + token;
+    election_session_ = *session;
+    report_path_ = own_folder_ + "/reports/" + token;
     std::vector<Session::Step> steps{
         for_clients, {.kind = Kind::Create, .path = report_path_, .ephemeral = true}};
     // A prefix for the error message that names the additional folder. Errors already name PATH.
@@ -115,7 +117,7 @@ class ZooKeeperCoordinator final : public Coordinator {
   // Renews the entry with a write, because a server that is partitioned from the other servers
   // still answers pings and reads.
   Result<bool> renew(const std::string& report) override {
-    const auto session = entered_in_.lock();
+    const auto session = election_session_.lock();
     if (!session || session->ended()) return false;
     TRY(session->await_connection());
     const Outcome outcome = session->apply({{Kind::Set, report_path_, report}});
@@ -124,8 +126,8 @@ class ZooKeeperCoordinator final : public Coordinator {
     return true;
   }
 
-  void leave() override {
-    const auto ending = std::exchange(entered_in_, {}).lock();
+  void leave_election() override {
+    const auto ending = std::exchange(election_session_, {}).lock();
     const std::lock_guard lock(mutex_);
     if (session_ == ending) session_.reset();
   }
@@ -138,13 +140,14 @@ class ZooKeeperCoordinator final : public Coordinator {
     TRY(session);
     const auto names = master_names(**session);
     TRY(names);
-    const auto tokens = (*session)->children(own_ + "/reports");
+    const auto tokens = (*session)->children(own_folder_ + "/reports");
     TRY(tokens);
-    const auto reports = (*session)->nodes(own_ + "/reports", *tokens);
+    const auto reports = (*session)->nodes(own_folder_ + "/reports", *tokens);
     TRY(reports);
-    std::map<std::int64_t, ElectionEntry> ours;
+    std::map<std::int64_t, ElectionEntry> entries_by_czxid;
     for (std::size_t i = 0; i < tokens->size(); ++i) {
-      ours[(*reports)[i].created_by] = {.token = (*tokens)[i], .report = (*reports)[i].bytes};
+      entries_by_czxid[(*reports)[i].created_by] = {.token = (*tokens)[i],
+                                                    .report = (*reports)[i].bytes};
     }
     const auto nodes = (*session)->nodes(access_.url.path, *names);
     TRY(nodes);
@@ -152,7 +155,7 @@ class ZooKeeperCoordinator final : public Coordinator {
     for (std::size_t i = 0; i < names->size(); ++i) {
       const Session::Node& node = (*nodes)[i];
       if (!node.exists) continue;
-      ElectionEntry election_entry = ours[node.created_by];
+      ElectionEntry election_entry = entries_by_czxid[node.created_by];
       if ((*names)[i].starts_with(kJsonInfoLabel)) election_entry.info = node.bytes;
       election_entries.push_back(std::move(election_entry));
     }
@@ -181,18 +184,18 @@ class ZooKeeperCoordinator final : public Coordinator {
 
   // Returns the current session if it has not ended. Otherwise makes `successor` the current
   // session and returns it. The old session is closed only after the lock is released.
-  std::shared_ptr<Session> living_session(std::shared_ptr<Session> successor = nullptr) {
+  std::shared_ptr<Session> live_session(std::shared_ptr<Session> successor = nullptr) {
     const std::lock_guard lock(mutex_);
     if (!session_ || session_->ended()) session_.swap(successor);
     return session_;
   }
 
   Result<std::shared_ptr<Session>> connected() {
-    std::shared_ptr<Session> session = living_session();
+    std::shared_ptr<Session> session = live_session();
     if (!session) {
       const auto opened = Session::open(access_, changed_);
       TRY(opened);
-      session = living_session(*opened);
+      session = live_session(*opened);
     }
     TRY(session->await_connection());
     return session;
@@ -214,21 +217,22 @@ class ZooKeeperCoordinator final : public Coordinator {
   Outcome make_folders(Session& session) const {
     std::vector<std::string> folders;
     for (std::size_t end = 0; end != std::string::npos;) {
-      end = own_.find('/', end + 1);
-      folders.push_back(own_.substr(0, end));
+      end = own_folder_.find('/', end + 1);
+      folders.push_back(own_folder_.substr(0, end));
     }
     if (access_.protobuf_info != nullptr) folders.push_back(old_clients_);
-    folders.insert(folders.end(), {own_ + "/parts", own_ + "/reports"});
+    folders.insert(folders.end(), {own_folder_ + "/parts", own_folder_ + "/reports"});
     Outcome refusal{.kind = Outcome::Kind::Done};
     for (const std::string& folder : folders) {
-      Outcome made = session.apply({{.kind = Kind::Create,
-                                     .path = folder,
-                                     .for_all_readers = !folder.starts_with(own_ + "/")}});
-      made.why = folder + ": " + made.why;
-      if (made.kind == Outcome::Kind::Unknown) return made;
-      if (made.kind == Outcome::Kind::Refused) refusal = std::move(made);
+      Outcome outcome =
+          session.apply({{.kind = Kind::Create,
+                          .path = folder,
+                          .for_all_readers = !folder.starts_with(own_folder_ + "/")}});
+      outcome.why = folder + ": " + outcome.why;
+      if (outcome.kind == Outcome::Kind::Unknown) return outcome;
+      if (outcome.kind == Outcome::Kind::Refused) refusal = std::move(outcome);
     }
-    const auto last = session.nodes(own_, std::vector<std::string>{"reports"});
+    const auto last = session.nodes(own_folder_, std::vector<std::string>{"reports"});
     if (last && last->front().exists) return {.kind = Outcome::Kind::Done};
     // If the check itself failed, the outcome is unknown, because the denial may have been for a
     // folder that already exists.
@@ -237,9 +241,9 @@ class ZooKeeperCoordinator final : public Coordinator {
 
   const StoreAccess access_;
   const std::function<void()> changed_;
-  const std::string own_;  // The folder PATH/meseta, which Mesos clients ignore.
+  const std::string own_folder_;  // The folder PATH/meseta, which Mesos clients ignore.
   const std::string old_clients_;
-  std::weak_ptr<Session> entered_in_;
+  std::weak_ptr<Session> election_session_;
   std::string report_path_;
   std::mutex mutex_;
   std::shared_ptr<Session> session_;

@@ -227,12 +227,12 @@ Result<std::vector<ZooKeeperSession::Node>> ZooKeeperSession::nodes(
   return nodes;
 }
 
-bool ZooKeeperSession::is_final(const Refusal& failure) {
+bool ZooKeeperSession::is_permanent(const Refusal& failure) {
   return failure.message == zookeeper_error(ZNOAUTH) ||
          failure.message == zookeeper_error(ZBADARGUMENTS);
 }
 
-void ZooKeeperSession::catch_up(const std::string& path) {
+void ZooKeeperSession::sync(const std::string& path) {
   zoo_async(
       handle_, path.c_str(), [](int, const char*, const void*) {}, nullptr);
 }
@@ -249,7 +249,8 @@ Coordinator::Outcome ZooKeeperSession::apply(const std::vector<Step>& steps) {
       case Step::Kind::Create:
         zoo_create_op_init(
             operation, path, bytes, size, acl_of_node(has_login_, step.for_all_readers),
-            (step.ephemeral ? ZOO_EPHEMERAL : 0) | (step.numbered ? ZOO_SEQUENCE : 0), nullptr, 0);
+            (step.ephemeral ? ZOO_EPHEMERAL : 0) | (step.sequential ? ZOO_SEQUENCE : 0), nullptr,
+            0);
         break;
       case Step::Kind::Set:
         zoo_set_op_init(operation, path, bytes, size, step.version, &stat);

@@ -37,7 +37,7 @@ class ZooKeeperSession {
     std::string_view bytes;
     std::int32_t version = -1;  // The version that the node must have. -1 matches any version.
     bool ephemeral = false;
-    bool numbered = false;
+    bool sequential = false;
     // If true, everyone may read the created node. If false and the session has a login, only that
     // login may read it.
     bool for_all_readers = false;
@@ -65,10 +65,10 @@ class ZooKeeperSession {
                                                 std::span<const std::string> names);
   // Returns true if `failure`, an error from children() or nodes(), is permanent, so that a retry
   // would fail in the same way.
-  [[nodiscard]] static bool is_final(const Refusal& failure);
+  [[nodiscard]] static bool is_permanent(const Refusal& failure);
   // Makes the connected server synchronize with the ZooKeeper leader before it answers the next
   // call.
-  void catch_up(const std::string& path);
+  void sync(const std::string& path);
   // Applies `steps` as one transaction. The version in the outcome is the new version of the node
   // that the last Set step wrote, or 0 if there is no Set step.
   [[nodiscard]] Coordinator::Outcome apply(const std::vector<Step>& steps);

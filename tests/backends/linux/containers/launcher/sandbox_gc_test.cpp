@@ -159,8 +159,10 @@ TEST(SandboxGc, TheFullerTheDiskTheSoonerTheyGo) {
 }
 
 TEST(SandboxGc, InodesCountLikeBytes) {
-  EXPECT_EQ((DiskRoom{.bytes = 8, .bytes_free = 6, .inodes = 8, .inodes_free = 1}).used(), 0.875);
-  EXPECT_EQ((DiskRoom{.bytes = 8, .bytes_free = 6}).used(), 0.25);
+  EXPECT_EQ(
+      (DiskCapacity{.bytes = 8, .bytes_free = 6, .inodes = 8, .inodes_free = 1}).used_fraction(),
+      0.875);
+  EXPECT_EQ((DiskCapacity{.bytes = 8, .bytes_free = 6}).used_fraction(), 0.25);
 }
 
 }  // namespace

@@ -63,7 +63,7 @@ class ArchiveStreamsTest : public ::testing::TestWithParam<bool> {
 
   static void admit(HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided) {
     if (head.path == "/busy") return decided({.refusal = refused(409, "It is in use")});
-    decided({.body = SIZE_MAX, .streamed = true});
+    decided({.body_bytes_max = SIZE_MAX, .streamed = true});
   }
 
   void until(const std::function<bool()>& holds) {
@@ -93,7 +93,7 @@ class ArchiveStreamsTest : public ::testing::TestWithParam<bool> {
 
   // The status and the body, or the error.
   std::string as_client(const std::function<Result<HttpResponse>(const HttpClient&)>& call) {
-    auto answer = std::async([&] { return call(*HttpClient::of(address_, caller_)); });
+    auto answer = std::async([&] { return call(*HttpClient::create(address_, caller_)); });
     until([&] { return answer.wait_for(std::chrono::seconds(0)) == std::future_status::ready; });
     const auto got = answer.get();
     return got ? std::to_string(got->status) + " " + got->body : got.error().message;
@@ -205,7 +205,7 @@ TEST_P(ArchiveStreamsTest, ASilentUploadIsAFailureOfTheNetwork) {
   to_.idle_timeout = milliseconds(50);
   std::promise<void> go_on;
   const auto client = std::async([&] {
-    return HttpClient::of(address_, caller_)->upload({.method = "POST", .path = "/"}, [&] {
+    return HttpClient::create(address_, caller_)->upload({.method = "POST", .path = "/"}, [&] {
       go_on.get_future().wait();
       return std::string();
     });

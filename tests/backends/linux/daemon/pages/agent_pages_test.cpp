@@ -62,7 +62,7 @@ class AgentPagesTest : public testing::Test {
     pages.add_agent({});
     const HttpResponse page = std::get<DiskPage>(*pages.get("/state", 0, {}, {}))();
     std::string text = page.body;
-    while (page.rest(text) == HttpPart::More) {
+    while (page.next_part(text) == HttpPart::More) {
     }
     return text;
   }

@@ -122,7 +122,7 @@ class ChangingCluster {
     const auto page = pages_.get(path, {.query = query}, reader);
     std::string text;
     for (HttpPart made = HttpPart::More; made == HttpPart::More;) {
-      made = page->rest(text);
+      made = page->next_part(text);
       EXPECT_NE(made, HttpPart::Broken);
       between();
     }

@@ -68,7 +68,7 @@ TEST_F(MasterPagesTest, APageEndsWithTheLeadership) {
   Outbox out(bodies_);
   master_.handle({.body = bodies_.make(Elected{Epoch{2}, {}})}, Time{2}, out);
   std::string text;
-  EXPECT_EQ(page->rest(text), HttpPart::Broken);
+  EXPECT_EQ(page->next_part(text), HttpPart::Broken);
   EXPECT_EQ(text, "");
 }
 

@@ -67,7 +67,7 @@ TEST_F(SandboxFilesTest, OffsetsStayValidWhenTheBeginningIsRemoved) {
   if (!can_shorten) GTEST_SKIP() << "this file system cannot shorten files at their beginning";
   folder_.write(task_ + "runs/r1/stdout", std::string(20'000, 'a') + "end");
   const int file = open((directory() + "/stdout").c_str(), O_RDWR);
-  shorten(file, 10'000);
+  trim_output(file, 10'000);
   const std::int64_t start = output_start(file).offset;
   close(file);
   ASSERT_GT(start, 0);

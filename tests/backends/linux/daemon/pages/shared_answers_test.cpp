@@ -23,12 +23,12 @@ class SharedAnswersTest : public testing::Test, public Clock {
       return next == key.size() ? HttpPart::Last : HttpPart::More;
     };
     return answers_.share(key, [](const Subject& reader) { return !reader.principal; },
-                          {.rest = rest});
+                          {.next_part = rest});
   }
   static std::string read(const HttpResponse& response) {
     std::string text;
     HttpPart made = HttpPart::More;
-    while (made == HttpPart::More) made = response.rest(text);
+    while (made == HttpPart::More) made = response.next_part(text);
     return made == HttpPart::Last ? text : "broken";
   }
 

@@ -130,7 +130,7 @@ TEST_F(ClientConnectionTest, ARefusedUpgradeSaysWhyAndWhereTheLeaderIs) {
 }
 
 TEST_F(ClientConnectionTest, ABodyIsSentWithItsLengthOrInChunks) {
-  const HttpClient client = *HttpClient::of(address_);
+  const HttpClient client = *HttpClient::create(address_);
   const std::string head = "POST /a?b HTTP/1.1\r\nHost: " + address_ + "\r\nX: y\r\n";
   const HttpRequest request{.method = "POST", .path = "/a", .query = "b", .headers = {{"X", "y"}}};
   serve("HTTP/1.1 204 No Content\r\n\r\n");

@@ -16,9 +16,9 @@ class ConnectionPoolTest : public testing::Test {
     Connection(ConnectionPoolTest& test, char name)
         : place(*test.pool_, [&test, name] { test.closed_ += name; }),
           counted(ConnectionPool::count(test.pool_)) {
-      place.wait();
+      place.set_idle();
     }
-    ConnectionPool::Place place;
+    ConnectionPool::IdleEntry place;
     std::shared_ptr<void> counted;
   };
 
@@ -30,27 +30,27 @@ TEST_F(ConnectionPoolTest, ClosesTheLongestIdleOneAboveTheLimit) {
   Connection a(*this, 'a');
   Connection b(*this, 'b');
   EXPECT_EQ(closed_, "");
-  a.place.leave();
-  a.place.wait();  // So b is idle for longer.
+  a.place.set_busy();
+  a.place.set_idle();  // So b is idle for longer.
   const Connection c(*this, 'c');
   EXPECT_EQ(closed_, "b");
 }
 
 TEST_F(ConnectionPoolTest, ClosesUsefulOnesLastAndBusyOnesNever) {
   Connection busy(*this, 'b');
-  busy.place.leave();
+  busy.place.set_busy();
   auto useful = std::make_unique<Connection>(*this, 'u');
-  useful->place.leave();
+  useful->place.set_busy();
   useful->place.set_useful();
-  useful->place.wait();
+  useful->place.set_idle();
   {
     const Connection other(*this, 'o');
     EXPECT_EQ(closed_, "o");
   }
   Connection second(*this, 's');
-  second.place.leave();
-  useful->place.leave();
-  useful->place.wait();
+  second.place.set_busy();
+  useful->place.set_busy();
+  useful->place.set_idle();
   EXPECT_EQ(closed_, "osu");
 }
 
@@ -58,7 +58,7 @@ TEST_F(ConnectionPoolTest, HasSparePlacesBesidesLastingConnections) {
   std::vector<std::shared_ptr<void>> lasting;
   while (pool_->has_room_for_session(0, false)) {
     lasting.push_back(ConnectionPool::count(pool_));
-    lasting.push_back(ConnectionPool::count_lasting(pool_));
+    lasting.push_back(ConnectionPool::count_long_lived(pool_));
   }
   EXPECT_EQ(pool_->connections(), 2U);
   const Connection a(*this, 'a');
@@ -73,7 +73,7 @@ TEST_F(ConnectionPoolTest, HasSparePlacesBesidesLastingConnections) {
 TEST(ConnectionPool, ObserversHavePlacesOfTheirOwnAndThoseThatSessionsLeave) {
   const auto pool = std::make_shared<ConnectionPool>(8);  // With 4 spare places.
   std::vector<std::shared_ptr<void>> lasting;
-  while (pool->has_room_for_observer(0)) lasting.push_back(ConnectionPool::count_lasting(pool));
+  while (pool->has_room_for_observer(0)) lasting.push_back(ConnectionPool::count_long_lived(pool));
   EXPECT_EQ(lasting.size(), 12U);
   EXPECT_FALSE(pool->has_room_for_session(12, false));
   EXPECT_TRUE(pool->has_room_for_session(4, true));

@@ -53,7 +53,7 @@ class HeldAnswersTest : public testing::Test {
 
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
     batch_ += request.body;
-    reactor_.turn();
+    reactor_.schedule_turn();
     if (request.body == "later") {
       later_ = exchange;
     } else if (request.body == "stream") {
@@ -196,7 +196,7 @@ TEST_F(HeldAnswersTest, TheyComeBeforeTheRequestToContinue) {
 }
 
 TEST_F(HeldAnswersTest, AClientThatDoesNotReadThemIsDisconnected) {
-  start({.whole = milliseconds(20)});
+  start({.response_timeout = milliseconds(20)});
   std::string calls;
   for (int i = 0; i < 1'000; ++i) calls += call("");
   const Time deadline = reactor_.clock().now() + seconds(60);

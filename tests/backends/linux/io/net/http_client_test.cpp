@@ -19,8 +19,8 @@ class HttpClientTest : public testing::Test {
   ErrorOr<HttpResponse> ask(const std::string& addresses, Duration timeout,
                             std::size_t bytes_max = HttpClient::kBytesMax) {
     auto asked = std::async(std::launch::async, [=] {
-      HttpClient client = *HttpClient::of(addresses, {}, {.answer = timeout});
-      client.allow_bytes(bytes_max);
+      HttpClient client = *HttpClient::create(addresses, {}, {.answer = timeout});
+      client.set_bytes_max(bytes_max);
       return client.ask({.method = "GET", .path = "/"});
     });
     EXPECT_TRUE(eventually(reactor_, [&] {

@@ -75,7 +75,7 @@ class HttpTest : public testing::Test {
   Reactor reactor_;
   std::function<HttpPart(std::string&)> make_;
   HttpServer server_{reactor_, [this](const HttpRequest&, const auto& exchange) {
-                       exchange->answer({.body = "<", .rest = make_});
+                       exchange->answer({.body = "<", .next_part = make_});
                      }};
   std::uint16_t port_;
 };
@@ -166,7 +166,7 @@ TEST_F(HttpTest, MakesPartsOnlyAsFastAsTheClientReads) {
 TEST_F(HttpTest, AnIdleConnectionHasNoTimeout) {
   HttpServer server(reactor_,
                     [](const HttpRequest&, const auto& exchange) { exchange->answer({}); },
-                    {.part = milliseconds(10), .whole = milliseconds(10)});
+                    {.part_timeout = milliseconds(10), .response_timeout = milliseconds(10)});
   port_ = *server.listen("127.0.0.1", 0);
   const int socket = connected();
   for (int request = 0; request < 3; ++request) {
@@ -186,7 +186,7 @@ TEST_F(HttpTest, AnIdleConnectionHasNoTimeout) {
 
 TEST_F(HttpTest, ARequestThatStopsIsClosed) {
   HttpServer server(reactor_, [](const HttpRequest&, const auto&) { FAIL(); },
-                    {.part = milliseconds(1)});
+                    {.part_timeout = milliseconds(1)});
   port_ = *server.listen("127.0.0.1", 0);
   EXPECT_EQ(talk("GET / HTTP/1.1\r\n"), "");
 }
@@ -242,7 +242,7 @@ TEST(HttpAtASocketFile, AnswersAsAtAPort) {
   EXPECT_EQ(status.st_mode, S_IFSOCK | S_IRUSR | S_IWUSR);
 
   auto asked = std::async(std::launch::async, [&] {
-    return HttpClient::of("unix://" + path)->ask({.method = "GET", .path = "/version"});
+    return HttpClient::create("unix://" + path)->ask({.method = "GET", .path = "/version"});
   });
   EXPECT_TRUE(eventually(reactor, [&] {
     return asked.wait_for(std::chrono::seconds(0)) == std::future_status::ready;

@@ -26,7 +26,8 @@ TEST(MediaTypes, AnEncodingIsAcceptedUnlessItsWeightIsZero) {
       {"*/*;q=0", std::nullopt},
       {"application/jsonp, text/*", std::nullopt},
   };
-  for (const auto& [header, encoding] : headers) EXPECT_EQ(accepted(header), encoding) << header;
+  for (const auto& [header, encoding] : headers)
+    EXPECT_EQ(accepted_encoding(header), encoding) << header;
 }
 
 TEST(MediaTypes, ParametersAndCaseOfAContentTypeDoNotMatter) {

@@ -45,9 +45,9 @@ TEST_F(LongOutputTest, KeepsHalfOfTheLimit) {
   const std::string all = lines(kLines);
   const auto size = static_cast<std::int64_t>(all.size());
   write(all);
-  shorten(file_, size);
+  trim_output(file_, size);
   EXPECT_EQ(left(), all);
-  shorten(file_, size - 1);
+  trim_output(file_, size - 1);
   const std::string half = left();
   EXPECT_TRUE(all.ends_with(half));
   EXPECT_GE(half.size(), all.size() / 2 - 1);
@@ -61,9 +61,9 @@ TEST_F(LongOutputTest, KeepsWhatIsWrittenMeanwhile) {
     for (int i = 0; i < kLines; ++i) write(std::to_string(i) + "\n");
     over = true;
   });
-  while (!over) shorten(file_, 50'000);
+  while (!over) trim_output(file_, 50'000);
   task.join();
-  shorten(file_, 50'000);
+  trim_output(file_, 50'000);
   const std::string end = left();
   EXPECT_LE(end.size(), 50'000U);
   EXPECT_TRUE(lines(kLines).ends_with(end));

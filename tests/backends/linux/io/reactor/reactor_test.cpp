@@ -22,7 +22,7 @@ TEST(Reactor, StepsComeAfterTurnsButDoNotStarve) {
   int turns_before_the_step = 0;
   reactor.after_turns([&] {
     ++turns;
-    reactor.turn();
+    reactor.schedule_turn();
   });
   reactor.between_turns([&] {
     turns_before_the_step = turns;

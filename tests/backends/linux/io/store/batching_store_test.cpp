@@ -17,8 +17,8 @@ TEST(BatchingStore, RefusesRecordsOfARemovedNode) {
   BatchingStore store(reactor);
   contracts::Recorder master;
   const NodeId node = reactor.loop().add(master);
-  store.join(node, *RecordLog::open(folder.path("db")));
-  store.leave(node);
+  store.add_node(node, *RecordLog::open(folder.path("db")));
+  store.remove_node(node);
   store.persist(node, 7, make_ref(Record(AgentIdentity{})));
   ASSERT_TRUE(eventually(reactor, [&] { return !master.heard.empty(); }));
   ASSERT_EQ(master.all<StoreFailed>().size(), 1U);
@@ -33,8 +33,8 @@ TEST(BatchingStore, DoesNotReportWhatAMasterHasWrittenAfterItsLease) {
   const NodeId node = reactor.loop().add(master);
   bool holds = true;
   const std::shared_ptr<RecordLog> registry = *RecordLog::open(folder.path("db"));
-  store.join(node, registry);
-  store.elect(node, *registry->raise_epoch(), [&holds] { return holds; });
+  store.add_node(node, registry);
+  store.set_leader(node, *registry->raise_epoch(), [&holds] { return holds; });
   for (const std::uint64_t ticket : {1U, 2U}) {
     store.persist(node, ticket, make_ref(Record(AgentIdentity{})));
     ASSERT_TRUE(eventually(reactor, [&] {
@@ -66,14 +66,14 @@ TEST(BatchingStore, DoesNotRetryAnOldWriteInTheLogOfANodeThatHasJoinedAgain) {
   const NodeId node = reactor.loop().add(agent);
   bool failed = false;
   store.on_failure([&](const std::string&, const std::string&) { failed = true; });
-  store.join(node, std::make_shared<FullDisk>());
-  store.insist(node);
+  store.add_node(node, std::make_shared<FullDisk>());
+  store.retry_failed_writes(node);
   store.persist(node, 1, make_ref(Record(AgentIdentity{})));
   ASSERT_TRUE(eventually(reactor, [&] { return failed; }));
 
   const auto second = std::make_shared<FullDisk>();
-  store.leave(node);
-  store.join(node, second);
+  store.remove_node(node);
+  store.add_node(node, second);
 
   EXPECT_FALSE(eventually(
       reactor, [&] { return second->attempts > 0; }, milliseconds(1200)));

@@ -60,11 +60,11 @@ TEST_F(ClusterIdentityTest, OnlyAnEmptyRegistryTakesAnotherId) {
 }
 
 TEST_F(ClusterIdentityTest, IsFoundedBeforeTheFirstElection) {
-  const auto id = found_cluster(folder_.path(), {});
+  const auto id = ensure_cluster_id(folder_.path(), {});
   ASSERT_TRUE(id && id->valid());
-  EXPECT_EQ(*found_cluster(folder_.path(), {}), *id);
+  EXPECT_EQ(*ensure_cluster_id(folder_.path(), {}), *id);
   EXPECT_EQ(begin(kNow)->id, *id);
-  EXPECT_EQ(*found_cluster(folder_.path(), ClusterId{9}), ClusterId{9});
+  EXPECT_EQ(*ensure_cluster_id(folder_.path(), ClusterId{9}), ClusterId{9});
 }
 
 TEST_F(ClusterIdentityTest, ADamagedFileCountsAsLost) {

@@ -164,7 +164,7 @@ TEST_F(RecordLogTest, RefusesWritesOfAnEarlierLeader) {
 }
 
 TEST_F(RecordLogTest, ExclusiveUseNeedsNoSharedMemory) {
-  const auto log = *RecordLog::open(folder_.path("db"), {.alone = true});
+  const auto log = *RecordLog::open(folder_.path("db"), {.exclusive = true});
   ASSERT_TRUE(log->append(std::vector{RecordLog::encoded(AgentIdentity{{1, 2}})}).has_value());
   EXPECT_FALSE(std::filesystem::exists(folder_.path("db-shm")));
   EXPECT_THAT(refusal(), HasSubstr("locked"));

@@ -17,12 +17,12 @@ TEST(RegistryFile, HasNoNumberAsLongAsNoLeaderWasReplaced) {
 
 TEST(RegistryFile, IsCopiedFromALeaderThatStillHoldsIt) {
   const TempFolder folder;
-  const auto hangs = *RecordLog::open(*registry_file(folder.path(), 0), {.alone = true});
+  const auto hangs = *RecordLog::open(*registry_file(folder.path(), 0), {.exclusive = true});
   const Epoch first = *hangs->raise_epoch();
   ASSERT_TRUE(hangs->append(kRecord, first));
 
   const std::string copy = *registry_file(folder.path(), 1);
-  const auto next = *RecordLog::open(copy, {.alone = true});
+  const auto next = *RecordLog::open(copy, {.exclusive = true});
   EXPECT_EQ(next->read()->size(), 1U);
   EXPECT_GT(*next->raise_epoch(), first);
 

@@ -16,7 +16,7 @@ Result<services::TaskSpec> completed(const std::string& keys, const StackSources
   auto stack = parse_stack({.text = "services: [{name: web, command: ./absent, " + keys + "}]"});
   EXPECT_TRUE(stack) << stack.error().message;
   TRY(stack);
-  TRY(complete_services(*stack, sources));
+  TRY(load_service_sources(*stack, sources));
   return stack->services.front().task;
 }
 

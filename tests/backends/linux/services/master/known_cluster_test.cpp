@@ -9,7 +9,7 @@ namespace meseta {
 namespace {
 
 struct ClusterOfNamespaces : testing::Test {
-  const ClusterNews news{
+  const ClusterUpdate news{
       .frameworks = {{{.id = "f1", .name = "shop"}, {.id = "f2", .name = "blog"}}},
       .volumes = {{{.mark = "v1", .name = "shop"}, {.mark = "v2", .name = "old"}}}};
   KnownCluster cluster;
@@ -39,8 +39,8 @@ TEST_F(ClusterOfNamespaces, AListOfFrameworksOrVolumesReplacesOnlyItsOwnKind) {
 }
 
 TEST_F(ClusterOfNamespaces, WhatIsBeingRemovedIsHiddenFromLateNewsForTenMinutes) {
-  cluster.note_leaving("f1", {});
-  cluster.note_leaving("v1", {});
+  cluster.note_removing("f1", {});
+  cluster.note_removing("v1", {});
   cluster.apply(news, Time{} + minutes(10));
   EXPECT_TRUE(cluster.frameworks("shop").empty() && cluster.volumes("shop").empty());
   EXPECT_EQ(cluster.frameworks("blog").size(), 1);

@@ -10,7 +10,7 @@ constexpr std::uint64_t kMegabyte = 1U << 20U;
 
 struct Case {
   services::ServiceStatus service{.wanted = 3};
-  UsePeaks peaks{.known = hours(1),
+  UsePeaks peaks{.measured_for = hours(1),
                  .latest = kNow,
                  .figures = {.cpus = 200,
                              .memory = 100 * kMegabyte,
@@ -26,7 +26,7 @@ struct Case {
   [[nodiscard]] std::string advice() const {
     std::string text;
     for (const UseAdvice& one : advice_for(service, {peaks}, kNow))
-      text += one.key + " " + std::to_string(one.advised) + " " + std::to_string(one.frees) + ";";
+      text += one.key + " " + std::to_string(one.advised) + " " + std::to_string(one.saving) + ";";
     return text;
   }
 };
@@ -34,7 +34,7 @@ struct Case {
 TEST(UseAdvice, LowersRequestsOnlyAfterAnHour) {
   Case web;
   EXPECT_EQ(web.advice(), "cpus 300 5100;mem 160 2592;");
-  web.peaks.known = minutes(59);
+  web.peaks.measured_for = minutes(59);
   EXPECT_EQ(web.advice(), "");
 }
 

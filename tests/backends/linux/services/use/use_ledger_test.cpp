@@ -21,7 +21,7 @@ struct Leader {
     const UseReport report{{1, 1}, containers};
     for (const Time end = now + span; now < end;) {
       now = now + kUseReportInterval;
-      ledger.hear({report, encoded_use(report), now});
+      ledger.add_report({report, encoded_use(report), now});
       ledger.advance(now);
     }
   }
@@ -40,9 +40,9 @@ TEST(UseLedger, BelievesAnAgentOnlyAboutItsOwnTasksAndWithinBounds) {
        {used("web.1", UINT64_MAX), used("web.1", UINT64_MAX), used("web.3", 5), used("db.4", 5)},
        {{"other.db.0", 5}}});
   for (std::size_t size = 0; size < bytes.size(); ++size)
-    leader.ledger.hear({expected, bytes.substr(0, size), leader.now});
+    leader.ledger.add_report({expected, bytes.substr(0, size), leader.now});
   EXPECT_TRUE(leader.ledger.empty());
-  leader.ledger.hear({expected, bytes + "of a later release", leader.now});
+  leader.ledger.add_report({expected, bytes + "of a later release", leader.now});
   leader.ledger.advance(leader.now);
   const ServiceUse web = leader.of("web");
   ASSERT_EQ(web.instances.size(), 1U);
@@ -74,7 +74,7 @@ TEST(UseLedger, KeepsADayAndOnlyThePeaksOfThePresentRequests) {
   EXPECT_EQ(leader.of("web").peaks.at(0).figures.memory, 400U);
   leader.run(minutes(2), {used("web.9", 100), used("web.10", 50, 500)});
   const UsePeaks peaks = leader.of("web").peaks.at(0);
-  EXPECT_EQ(peaks.known, minutes(2));
+  EXPECT_EQ(peaks.measured_for, minutes(2));
   EXPECT_EQ(peaks.figures.memory, 50U);
   EXPECT_FALSE(peaks.figures.cpus);
 }
