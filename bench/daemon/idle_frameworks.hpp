@@ -23,7 +23,7 @@ class IdleFrameworks {
 
  private:
   Bodies bodies_;
-  planning::MasterWires wires_;
+  planning::MasterConnections wires_;
   std::deque<planning::MockFramework> all_;
   std::size_t declined_ = 0;
 };

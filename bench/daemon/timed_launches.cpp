@@ -7,7 +7,7 @@
 
 namespace meseta::bench {
 
-void serve_or_exit(planning::MasterWires& wires, Duration wait) {
+void serve_or_exit(planning::MasterConnections& wires, Duration wait) {
   wires.serve(wait);
   if (wires.error()) std::fprintf(stderr, "%s\n", wires.error()->message.c_str());
   CHECK(!wires.error());

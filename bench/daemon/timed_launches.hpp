@@ -13,7 +13,7 @@
 namespace meseta::bench {
 
 // Sends, and receives for at most `wait`. An error ends the program.
-void serve_or_exit(planning::MasterWires& wires, Duration wait);
+void serve_or_exit(planning::MasterConnections& wires, Duration wait);
 
 class TimedLaunches {
  public:
@@ -33,7 +33,7 @@ class TimedLaunches {
 
  private:
   Bodies bodies_;
-  planning::MasterWires wires_;
+  planning::MasterConnections wires_;
   planning::MockFramework framework_;
   Text payload_;
   std::size_t launched_ = 0;

@@ -102,7 +102,7 @@ Result<planning::RenderedAnswer> ask_buy_by_packing(planning::Question& question
                                                     const Flags& flags) {
   if (!flags.has("seeds")) question.seeds.last = question.seeds.first;
   std::optional<planning::Architectures> unused;
-  if (!flags.has("any-architecture")) unused = planning::keep_architectures(question.plan.scenario);
+  if (!flags.has("any-architecture")) unused = planning::pin_architectures(question.plan.scenario);
   const auto offers = read_offers(question.plan.scenario, flags);
   TRY(offers);
   auto input = read_packed_plan(question, flags, true);
@@ -144,7 +144,7 @@ Result<planning::RenderedAnswer> ask_buy_by_simulation(planning::Question& quest
   const auto kept = read_kept_agents(question.plan.scenario, flags);
   TRY(kept);
   offers->keep(*kept);
-  planning::lessen_detail(question.plan);
+  planning::use_placement_detail(question.plan);
   suggest_detail(question);
   if (!flags.has("failure-domain") && offers->domains.kind == "agent") {
     auto domains = planning::DomainRule::read(question.plan.scenario, default_loss(*offers), true);
@@ -160,7 +160,7 @@ Result<planning::RenderedAnswer> ask_buy(const Flags& flags) {
   TRY(question);
   const auto growth = read_growth(flags);
   TRY(growth);
-  if (flags.has("any-architecture")) planning::open_architectures(question->plan.scenario);
+  if (flags.has("any-architecture")) planning::allow_new_architectures(question->plan.scenario);
   const bool simulated = !question->plan.goals.empty() && !flags.has("skip-goals");
   for (const Flag& flag : simulated ? flags_of_packed_buy() : flags_of_simulated_buy()) {
     if (!flags.has(flag.name)) continue;

@@ -42,7 +42,7 @@ Result<planning::PackedPlan> read_packed_plan(const planning::Question& question
   TRY(effort);
   auto source = planning::StateSource::read(question, flags);
   TRY(source);
-  if (flags.has("seeds") && question.seeds.count() > 1 && !source->of_kubernetes()) {
+  if (flags.has("seeds") && question.seeds.count() > 1 && !source->is_kubernetes()) {
     return refuse("--seeds: the plan is for one state of the cluster; expected one seed");
   }
   auto state = source->first();

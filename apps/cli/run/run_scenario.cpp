@@ -197,8 +197,8 @@ Result<planning::RunOutcome> simulate(const planning::RunPlan& plan, const RunOp
         std::erase_if(fresh, [&](const std::string& hint) { return !told.insert(hint).second; });
         return fresh;
       };
-  progress.also_in_logs();
-  progress.follow(planning::planned_tasks(plan.scenario), options.hints ? hints : nullptr);
+  progress.enable_log_lines();
+  progress.set_plan(planning::planned_tasks(plan.scenario), options.hints ? hints : nullptr);
   planning::Simulation simulation(plan.scenario,
                                   {.observer = histories.any() ? &histories : nullptr,
                                    .checker = options.checker,

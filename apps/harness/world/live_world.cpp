@@ -249,7 +249,7 @@ void LiveWorld::Parts::start_scenario() {
   for (const FaultSpec& fault : std::exchange(early_faults_, {})) add_fault(fault);
   if (!measured_) return;
   for (const Duration time : measured_->begin()) {
-    at(world().start() + time - Duration{1}, [this, time] { measured_->note(time); });
+    at(world().start() + time - Duration{1}, [this, time] { measured_->snapshot_totals(time); });
   }
 }
 

@@ -45,8 +45,8 @@ std::string first_screen_text(const Answer& answer) {
 std::string answer_text(const Answer& answer) {
   // The first line is not wrapped, so that a script can read the whole answer from that line.
   std::string text = answer.sentence + "\n\n" + first_screen_text(answer);
-  for (const std::string& line : answer.doubts)
-    text += (&line == answer.doubts.data() ? "\n" : "  - ") + line + "\n";
+  for (const std::string& line : answer.loss_warnings)
+    text += (&line == answer.loss_warnings.data() ? "\n" : "  - ") + line + "\n";
   for (const Answer::Table& one : answer.tables) {
     if (one.rows.size() < 2) continue;
     const auto shown = static_cast<std::ptrdiff_t>(std::min(one.rows.size(), kPrintedRowsMax + 1));
@@ -115,7 +115,7 @@ std::string answer_page(const Question& question, const Answer& answer) {
                   .charts = charts_in_words(answer.charts),
                   .more_charts = charts_in_words(answer.more_charts),
                   .answer = answer.sentence,
-                  .doubts = answer.doubts,
+                  .caveats = answer.loss_warnings,
                   .assumptions = answer.notes,
                   .agents = answer.agents,
                   .facts = facts_with_certainty(answer),
@@ -157,7 +157,7 @@ RenderedAnswer render_answer(const Question& question, Answer answer,
   const std::string json =
       question.json || question.out ? answer_json(question, answer, figures) : "";
   answer.title = question_in_words(answer);
-  answer.doubts = caveats_of(loss_summaries(answer.losses));
+  answer.loss_warnings = caveats_of(loss_summaries(answer.losses));
   use_system_words(scenario, answer);
   RenderedAnswer rendered{.output = question.json ? json : answer_text(answer),
                           .folder = question.out,

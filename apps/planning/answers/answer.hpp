@@ -61,7 +61,7 @@ struct Answer {
   // use_system_words() leaves these names unchanged.
   std::vector<std::string> names = {};
   // The warnings that describe the import losses to the user. render_answer() fills this list.
-  std::vector<std::string> doubts = {};
+  std::vector<std::string> loss_warnings = {};
   // `facts` and `summary` hold the details that a reader needs to act on the answer. Both are
   // printed near the top, right after `sentence`, and both can be empty.
   std::vector<FigurePage::Fact> facts = {};

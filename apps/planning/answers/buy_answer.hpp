@@ -49,7 +49,7 @@ struct SimulatedBuyOptions {
 
 // Switches the scenario to the faster `detail: placement`, which does not simulate messages. Does
 // nothing if the user has set `detail`, or if the scenario or one of its goals depends on messages.
-void lessen_detail(RunPlan& plan);
+void use_placement_detail(RunPlan& plan);
 
 // Answers `meseta plan buy` by simulating candidate purchases and checking the goals. The agent
 // classes of the question's scenario must be the same as `offers.columns`.

@@ -62,9 +62,9 @@ AgentPicture picture_of_purchase(const ClusterState& state, const Purchase& foun
     if (i < state.agents.size()) {
       picture.agents.push_back({agent.name, group,
                                 fullness_of(state.agents[i].total, state.agents[i].free.scalars()),
-                                agent.fullness, agent.chosen ? Stays : Goes});
+                                agent.fullness, agent.chosen ? Kept : Removed});
     } else if (agent.chosen) {
-      picture.agents.push_back({agent.name, group, 0, agent.fullness, Comes});
+      picture.agents.push_back({agent.name, group, 0, agent.fullness, Added});
     }
   }
   return picture;

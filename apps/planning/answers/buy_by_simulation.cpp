@@ -140,12 +140,12 @@ struct SimulatedPurchase {
     const DomainRule& domains = offers().domains;
     if (domains.of_class.empty())
       return bought.scenario.faults.empty() ? " No failure was simulated." : "";
-    if (agents_failing_alone() == 0) return "";
-    return " Only single failures were simulated for " + counted(agents_failing_alone(), "agent") +
+    if (agents_without_domain() == 0) return "";
+    return " Only single failures were simulated for " + counted(agents_without_domain(), "agent") +
            " without a " + domains.noun + ".";
   }
 
-  [[nodiscard]] std::uint64_t agents_failing_alone() const {
+  [[nodiscard]] std::uint64_t agents_without_domain() const {
     const DomainRule& domains = offers().domains;
     std::uint64_t alone = 0;
     for (std::size_t i = 0; i < domains.of_class.size() && domains.kind != "agent"; ++i)
@@ -274,38 +274,39 @@ struct SimulatedPurchase {
   }
 
   [[nodiscard]] Answer answer(const std::string& load) const {
-    Answer made = bought.answer("meets the goals");
+    Answer result = bought.answer("meets the goals");
     const auto add_fact = [&](const char* label, const std::string& text) {
-      if (!text.empty()) made.facts.push_back({label, text});
+      if (!text.empty()) result.facts.push_back({label, text});
     };
-    made.sentence += ".";
-    made.facts.insert(made.facts.begin(), {"Load", load});
+    result.sentence += ".";
+    result.facts.insert(result.facts.begin(), {"Load", load});
     add_fact("Loss", loss_text());
     if (const std::vector<const Mix*> misses = rejected(); !misses.empty()) {
       add_fact(found.mix ? "Next cheaper" : "Largest tried",
                "It is not enough to " + mix_text(*misses[0]) + ". " + miss_text(*misses[0]));
       if (!found.mix) add_fact("Cause", cause_text(*misses[0]));
     }
-    made.certainty = bound_text();
+    result.certainty = bound_text();
     if (found.mix) {
-      made.sentence += caveat_of_headline();
+      result.sentence += caveat_of_headline();
       const GoalRuns& again = retrials.worst_case(*found.mix).runs;
       if (again.good() < seeds_needed)
-        made.sentence +=
+        result.sentence +=
             " A second test met the goals in only " + again.of_all(again.good()) + " runs.";
       const std::string undone = undone_work_text(*found.mix);
-      if (!undone.empty()) made.sentence += " Some work is not done, which the goals allow.";
+      if (!undone.empty()) result.sentence += " Some work is not done, which the goals allow.";
       add_fact("Warning", undone);
-      made.certainty = trust_text() + " " + made.certainty;
-      made.summary = goals_table();
-      made.tables.push_back(losses_table());
+      result.certainty = trust_text() + " " + result.certainty;
+      result.summary = goals_table();
+      result.tables.push_back(losses_table());
     }
-    made.tables.push_back(rejected_table());
+    result.tables.push_back(rejected_table());
     const std::string lengthened = AgentLoss().lengthening_note(question.plan);
-    if (!offers().domains.of_class.empty() && !lengthened.empty()) made.notes.push_back(lengthened);
-    add_violation(trials, made);
-    add_violation(retrials, made);
-    return made;
+    if (!offers().domains.of_class.empty() && !lengthened.empty())
+      result.notes.push_back(lengthened);
+    add_violation(trials, result);
+    add_violation(retrials, result);
+    return result;
   }
 
   void write_case(JsonWriter& json, const char* key, const Case& one) const {
@@ -366,7 +367,7 @@ Question question_with_worst_loss(const SimulatedPurchase& purchase) {
 
 }  // namespace
 
-void lessen_detail(RunPlan& plan) {
+void use_placement_detail(RunPlan& plan) {
   const auto needs_no_messages = [](const Goal& goal) {
     constexpr std::array<std::string_view, 8> kGroups{
         "tasks.", "waiting.", "job", "utilization.", "gpu_", "outage.", "availability", "money."};

@@ -31,16 +31,17 @@ struct DrainFigures {
   bool sure = false;
   // True if the import is incomplete in a way that can leave the real cluster with less capacity
   // than the scenario has.
-  bool lacks_room = false;
+  bool may_lack_capacity = false;
   std::vector<Use> uses;
   // The sample whose moves are listed: the first sample with the highest number of unplaced tasks.
   const DrainSample* shown = nullptr;
   std::optional<std::uint64_t> shown_seed;
-  // `with` holds the runs in which the agents stay, and `without` the runs in which they are
-  // removed. Both are empty if no goals are checked.
-  GoalRuns with;
-  GoalRuns without;
-  AgentLoss loss;  // How and when the agents are removed in the runs stored in `without`.
+  // `with` holds the runs in which the agents stay, and `runs_without_agents` the runs in which
+  // they are removed. Both are empty if no goals are checked.
+  GoalRuns runs_with_agents;
+  GoalRuns runs_without_agents;
+  AgentLoss
+      loss;  // How and when the agents are removed in the runs stored in `runs_without_agents`.
   const LikelyDrain* likely = nullptr;
 
   [[nodiscard]] bool safe() const { return unplaced.max == 0 && by_hand.max == 0; }
@@ -55,7 +56,7 @@ AgentPicture picture_of_drain(const DrainSample& sample, const Scenario& scenari
       picture.agents.push_back(
           {agent_name(agents, i), agents.name, sample.full_before[agent] / 1000.0,
            removed[agent] ? 0 : sample.full_after[agent] / 1000.0,
-           removed[agent] ? AgentPicture::Fate::Goes : AgentPicture::Fate::Stays});
+           removed[agent] ? AgentPicture::Change::Removed : AgentPicture::Change::Kept});
     }
   }
   return picture;
@@ -72,7 +73,7 @@ DrainFigures figures_of_drain(const std::vector<DrainSample>& samples, const Sce
       .stranded = estimate([](const DrainSample& one) { return one.unplaced - one.held; }),
       .victims = estimate([](const DrainSample& one) { return one.moves.victims; }),
       .sure = std::ranges::all_of(samples, &DrainSample::sure),
-      .lacks_room = can_lack_room(likely != nullptr ? likely->losses : scenario.losses),
+      .may_lack_capacity = may_lack_capacity(likely != nullptr ? likely->losses : scenario.losses),
       .shown = &*std::ranges::max_element(samples, {}, &DrainSample::unplaced),
       .likely = likely};
   std::size_t agent = 0;
@@ -111,7 +112,7 @@ std::string drain_fault_note(const AgentLoss& loss) {
          timing;
 }
 
-AgentLoss drain_in_runs(const StateSource& source, const std::vector<bool>& removed) {
+AgentLoss drain_as_loss(const StateSource& source, const std::vector<bool>& removed) {
   AgentLoss loss{.kind = fault_for_drain(source.question().plan.scenario), .at = source.time()};
   for (std::uint32_t agent = 0; agent < removed.size(); ++agent) {
     if (removed[agent]) loss.agents.push_back(agent);
@@ -121,9 +122,10 @@ AgentLoss drain_in_runs(const StateSource& source, const std::vector<bool>& remo
 
 Result<void> run_drain_goals(const Question& question, DrainFigures& figures) {
   const RunPlan& plan = question.plan;
-  for (GoalRuns* const side : {&figures.with, &figures.without}) {
+  for (GoalRuns* const side : {&figures.runs_with_agents, &figures.runs_without_agents}) {
     auto runs = for_each_seed<GoalRun>(question, [&](std::uint64_t seed) {
-      return GoalRun::of(side == &figures.with ? plan : figures.loss.added_to(plan, seed), seed);
+      return GoalRun::of(
+          side == &figures.runs_with_agents ? plan : figures.loss.added_to(plan, seed), seed);
     });
     TRY(runs);
     side->all = *std::move(runs);
@@ -131,7 +133,7 @@ Result<void> run_drain_goals(const Question& question, DrainFigures& figures) {
   return {};
 }
 
-std::string places_after_drain(const DrainFigures& figures) {
+std::string placement_clause(const DrainFigures& figures) {
   const Estimate& unplaced = figures.unplaced;
   if (figures.sure) return " and every task has a place";
   if (unplaced.likely == 0) {
@@ -159,7 +161,7 @@ std::string places_after_drain(const DrainFigures& figures) {
                                              : with_separators(figures.likely->best_unplaced));
 }
 
-std::string not_replaced_after_drain(const DrainFigures& figures) {
+std::string not_replaced_clause(const DrainFigures& figures) {
   if (figures.by_hand.max == 0) return "";
   const std::string begin = "; it is not safe, as " + figures.by_hand.words("task");
   for (const MoveList::Entry& move : figures.shown->moves.all) {
@@ -179,16 +181,17 @@ std::string sentence_of_drain(const DrainFigures& figures) {
   if (const Estimate& victims = figures.victims; victims.max > 0) {
     text += ", " + victims.words("task") + (victims.is_one() ? " is" : " are") + " preempted";
   }
-  text += places_after_drain(figures) + not_replaced_after_drain(figures);
-  if (figures.with.all.empty()) return text + ".";
-  return text + "; " + figures.without.of_all(figures.without.good()) +
-         " seeds meet the goals (before: " + with_separators(figures.with.good()) + ").";
+  text += placement_clause(figures) + not_replaced_clause(figures);
+  if (figures.runs_with_agents.all.empty()) return text + ".";
+  return text + "; " + figures.runs_without_agents.of_all(figures.runs_without_agents.good()) +
+         " seeds meet the goals (before: " + with_separators(figures.runs_with_agents.good()) +
+         ").";
 }
 
 void add_drain_goals(const DrainFigures& figures, const RunPlan& plan, Answer& answer) {
   const std::vector<Goal>& goals = plan.goals;
-  const GoalRuns& with = figures.with;
-  const GoalRuns& without = figures.without;
+  const GoalRuns& with = figures.runs_with_agents;
+  const GoalRuns& without = figures.runs_without_agents;
   Answer::Table table{.title = "Goals, in runs with and without the agents",
                       .rows = {{"goal", "before", "met", "after", "met"}}};
   for (std::size_t i = 0; i < goals.size(); ++i) {
@@ -280,8 +283,8 @@ void write_drain(JsonWriter& json, const DrainFigures& figures, const std::vecto
     json.close();
   }
   json.close();
-  for (const auto& [key, runs] :
-       {std::pair{"goals_before", &figures.with}, {"goals_after", &figures.without}}) {
+  for (const auto& [key, runs] : {std::pair{"goals_before", &figures.runs_with_agents},
+                                  {"goals_after", &figures.runs_without_agents}}) {
     if (runs->all.empty()) continue;
     json.key(key).open_object();
     runs->write(json, goals);
@@ -294,7 +297,7 @@ void write_drain(JsonWriter& json, const DrainFigures& figures, const std::vecto
     json.close();
   }
   json.key("safe").boolean(figures.safe());
-  json.key("certain").boolean(figures.safe() && figures.sure && !figures.lacks_room);
+  json.key("certain").boolean(figures.safe() && figures.sure && !figures.may_lack_capacity);
   figures.shown->moves.write(json.key("tasks"));
 }
 
@@ -313,7 +316,7 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
     likely = LikelyDrain::of(*state, removed, pictured, *seeds);
   } else {
     auto all = source.each<DrainSample>(
-        [&](const ClusterState& state) { return look_at_drain(state, removed, pictured); });
+        [&](const ClusterState& state) { return sample_drain(state, removed, pictured); });
     TRY(all);
     of_states = *std::move(all);
   }
@@ -326,7 +329,7 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
   }
   const bool has_goals = !plan.goals.empty() && !options.skip_goals;
   if (has_goals) {
-    figures.loss = drain_in_runs(source, removed);
+    figures.loss = drain_as_loss(source, removed);
     TRY(run_drain_goals(question, figures));
   }
   Answer answer = answer_of_drain(figures);
@@ -341,7 +344,7 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
     describe_scheduler(plan.scenario, samples.size(), answer, figures.moved.varies());
   } else if (figures.held.max == 0 || figures.stranded.max > 0) {
     answer.certainty +=
-        placement_certainty(figures.unplaced.max == 0, figures.sure, figures.lacks_room);
+        placement_certainty(figures.unplaced.max == 0, figures.sure, figures.may_lack_capacity);
   }
   if (has_goals) add_drain_goals(figures, plan, answer);
   const auto write = [&](JsonWriter& json) {
@@ -349,7 +352,7 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
     write_drain(json, figures, plan.goals);
   };
   if (!has_goals) return render_answer(question, std::move(answer), write);
-  const GoalRuns* const approved = answer.status == Met ? &figures.without : nullptr;
+  const GoalRuns* const approved = answer.status == Met ? &figures.runs_without_agents : nullptr;
   return render_with_replay(question, std::move(answer), approved, write, nullptr);
 }
 

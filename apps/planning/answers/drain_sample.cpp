@@ -41,14 +41,14 @@ class DrainSampler {
     for (const ClusterState::Task& task : state_.tasks) {
       const Quantities held = task.held.scalars();
       start_.before.used += held;
-      if (stays(task.agent)) start_.after.used += held;
+      if (is_kept(task.agent)) start_.after.used += held;
     }
     if (pictured) start_.full_before = fullness_of_agents(cluster);
   }
 
   // Drains the agents and returns the outcome. `scheduler` places the tasks, or the best packing is
   // used if it is null. All changes to the cluster are rolled back afterwards.
-  DrainSample look(KubeScheduler* scheduler) {
+  DrainSample sample_with(KubeScheduler* scheduler) {
     DrainSample sample = start_;
     const Moves moves = drain_with(scheduler);
     concerned_.add(moves.all);
@@ -58,8 +58,8 @@ class DrainSampler {
     sample.ended = moves.ended;
     for (const Move& move : moves.all) {
       const ClusterState::Task& task = state_.tasks[move.task];
-      if (stays(move.from)) sample.after.used -= task.held.scalars();
-      if (stays(move.to)) sample.after.used += amounts_held(cluster_, move.task);
+      if (is_kept(move.from)) sample.after.used -= task.held.scalars();
+      if (is_kept(move.to)) sample.after.used += amounts_held(cluster_, move.task);
       if (move.evicted_before == kNowhere) ++sample.held;
       if (!move.preempted && !cluster_.rules_of(move.task).replaced) ++sample.by_hand;
       if (!cluster_.has_rules() || move.preempted || task.agent == kNowhere) continue;
@@ -72,7 +72,7 @@ class DrainSampler {
   // Drains the agents using the best packing, and also checks whether the drain succeeds whatever a
   // scheduler chooses. All changes to the cluster are rolled back afterwards.
   DrainSample packed() {
-    DrainSample sample = look(nullptr);
+    DrainSample sample = sample_with(nullptr);
     if (sample.unplaced > 0) return sample;
     sample.sure = sample.moves.victims == 0 && surely_drained(cluster_, agents_);
     if (!sample.sure && place_waiting(cluster_) > 0)
@@ -84,7 +84,7 @@ class DrainSampler {
   [[nodiscard]] const ConcernedTasks& concerned() const { return concerned_; }
 
  private:
-  [[nodiscard]] bool stays(std::uint32_t agent) const {
+  [[nodiscard]] bool is_kept(std::uint32_t agent) const {
     return agent != kNowhere && !removed_[agent];
   }
 
@@ -103,8 +103,8 @@ class DrainSampler {
 
 }  // namespace
 
-DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& removed,
-                          bool pictured) {
+DrainSample sample_drain(const ClusterState& state, const std::vector<bool>& removed,
+                         bool pictured) {
   Arrangement cluster(state);
   return DrainSampler(cluster, removed, pictured).packed();
 }
@@ -114,20 +114,20 @@ LikelyDrain LikelyDrain::of(const ClusterState& state, const std::vector<bool>& 
   Arrangement cluster(state);
   DrainSampler sampler(cluster, removed, pictured);
   const DrainSample best = sampler.packed();
-  LikelyDrain made{.best_unplaced = best.unplaced};
+  LikelyDrain likely{.best_unplaced = best.unplaced};
   // The drain is proven to succeed, so one seed is enough. It is only needed to list the moves.
   if (best.sure) seeds.count = 1;
   KubeScheduler scheduler(cluster);
   scheduler.each_seed(seeds, [&] {
-    DrainSample& sample = made.samples.emplace_back(sampler.look(&scheduler));
+    DrainSample& sample = likely.samples.emplace_back(sampler.sample_with(&scheduler));
     sample.sure = best.sure && sample.unplaced == 0;
     sample.unplaced_after_waiting = best.unplaced_after_waiting;
-    made.best_unplaced = std::min(made.best_unplaced, sample.unplaced);
+    likely.best_unplaced = std::min(likely.best_unplaced, sample.unplaced);
   });
-  made.losses = sampler.concerned().losses(!best.moves.all.empty());
+  likely.losses = sampler.concerned().losses(!best.moves.all.empty());
   if (best.sure && best.by_hand == 0)
-    drop_losses(made.losses, ImportLoss::ErrorDirection::Pessimistic);
-  return made;
+    drop_losses(likely.losses, ImportLoss::ErrorDirection::Pessimistic);
+  return likely;
 }
 
 }  // namespace meseta::planning

@@ -68,8 +68,8 @@ struct DrainSample {
 
 // Drains the agents for which `removed` is true, and places their tasks with the best packing that
 // can be found. `full_before` and `full_after` of the result are filled only if `pictured` is true.
-[[nodiscard]] DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& removed,
-                                        bool pictured);
+[[nodiscard]] DrainSample sample_drain(const ClusterState& state, const std::vector<bool>& removed,
+                                       bool pictured);
 
 struct LikelyDrain {
   [[nodiscard]] static LikelyDrain of(const ClusterState& state, const std::vector<bool>& removed,

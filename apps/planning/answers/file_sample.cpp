@@ -12,11 +12,11 @@ namespace meseta::planning {
 
 namespace {
 
-// No further seeds are tried if every task had at least kRoomyCandidates agents to choose from in
-// each of the first kRoomySeeds seeds. Another order of the tasks is then unlikely to leave a task
+// No further seeds are tried if every task had at least kAmpleCandidates agents to choose from in
+// each of the first kAmpleSeeds seeds. Another order of the tasks is then unlikely to leave a task
 // without an agent.
-constexpr std::size_t kRoomyCandidates = 5;
-constexpr std::size_t kRoomySeeds = 10;
+constexpr std::size_t kAmpleCandidates = 5;
+constexpr std::size_t kAmpleSeeds = 10;
 
 class FileSampler {
  public:
@@ -28,7 +28,7 @@ class FileSampler {
   // Places the new tasks using the best packing, and also checks whether they fit whatever a
   // scheduler chooses.
   FileSample packed() {
-    FileSample sample = look(nullptr);
+    FileSample sample = sample_with(nullptr);
     if (!sample.has_room()) return sample;
     const RollingUpdate update = roll_out(state_, added_);
     add_update(update, sample);
@@ -46,7 +46,7 @@ class FileSampler {
     // The workloads are proven to fit, so one seed is enough. It is only needed to list the
     // placements.
     if (best.sure) seeds.count = 1;
-    FileSample::Likely made{.best_placed = best.placed};
+    FileSample::Likely outcome{.best_placed = best.placed};
     // For each seed, the numbers of unplaced tasks, stalled rolling updates and preempted tasks.
     std::vector<std::tuple<std::uint64_t, std::size_t, std::uint64_t>> harms;
     KubeScheduler scheduler(cluster_);
@@ -56,33 +56,33 @@ class FileSampler {
       concerned_.add(moves.all);
       const auto placed = std::ranges::count_if(
           added_.tasks, [&](std::uint32_t task) { return cluster_.agent_of(task) != kNowhere; });
-      made.placed.push_back(static_cast<double>(placed));
-      made.best_placed = std::max(made.best_placed, static_cast<std::uint64_t>(placed));
+      outcome.placed.push_back(static_cast<double>(placed));
+      outcome.best_placed = std::max(outcome.best_placed, static_cast<std::uint64_t>(placed));
       harms.emplace_back(moves.unplaced, 0, moves.victims);
       roomy = roomy && moves.unplaced + moves.victims == 0 &&
-              scheduler.fewest_candidates() >= kRoomyCandidates;
+              scheduler.fewest_candidates() >= kAmpleCandidates;
     };
-    scheduler.each_seed(seeds, try_seed, [&] { return roomy && harms.size() == kRoomySeeds; });
+    scheduler.each_seed(seeds, try_seed, [&] { return roomy && harms.size() == kAmpleSeeds; });
     seeds.count = harms.size();
     const std::vector<RollingUpdate> updates = roll_out(state_, added_, seeds);
     for (std::size_t i = 0; i < harms.size(); ++i) {
       auto& [unplaced, stalled, victims] = harms[i];
       stalled = updates[i].stalled.size();
-      if (unplaced + stalled > 0) ++made.failures;
+      if (unplaced + stalled > 0) ++outcome.failures;
     }
     const auto worst = static_cast<std::size_t>(std::ranges::max_element(harms) - harms.begin());
-    made.worst_seed = seeds.first + worst;
+    outcome.worst_seed = seeds.first + worst;
     // The answer will suggest new agents, and these also run the tasks that run on every agent.
-    if (made.failures > 0) concerned_.add_daemons();
-    made.losses = concerned_.losses(false);
-    if (best.sure && made.failures == 0)
-      drop_losses(made.losses, ImportLoss::ErrorDirection::Pessimistic);
-    scheduler.use_seed(made.worst_seed);
-    FileSample sample = look(&scheduler);
+    if (outcome.failures > 0) concerned_.add_daemons();
+    outcome.losses = concerned_.losses(false);
+    if (best.sure && outcome.failures == 0)
+      drop_losses(outcome.losses, ImportLoss::ErrorDirection::Pessimistic);
+    scheduler.use_seed(outcome.worst_seed);
+    FileSample sample = sample_with(&scheduler);
     if (sample.has_room()) add_update(updates[worst], sample);
     sample.sure = best.sure && sample.fits();
     sample.unplaced_after_waiting = best.unplaced_after_waiting;
-    sample.likely = std::move(made);
+    sample.likely = std::move(outcome);
     return sample;
   }
 
@@ -95,7 +95,7 @@ class FileSampler {
     return added_.overlaps.empty() && std::ranges::none_of(added_.tasks, is_daemon);
   }
 
-  FileSample look(KubeScheduler* scheduler) {
+  FileSample sample_with(KubeScheduler* scheduler) {
     FileSample sample{.tasks = added_.tasks.size(), .replaced = added_.replaced};
     for (const std::uint64_t replaces : added_.replaces)
       sample.workloads.push_back({.replaces = replaces});
@@ -111,14 +111,14 @@ class FileSampler {
       ++sample.placed;
     }
     for (const MoveList::Entry& move : sample.moves.all) {
-      if (move.owner < frameworks || move.stop == kNowhere) continue;
-      std::vector<ObstacleCount>& obstacles = sample.workloads[move.owner - frameworks].obstacles;
-      if (obstacles.empty()) obstacles = sample.moves.stops[move.stop];
+      if (move.owner < frameworks || move.reasons_index == kNowhere) continue;
+      std::vector<UnfitCount>& reasons = sample.workloads[move.owner - frameworks].unfit_reasons;
+      if (reasons.empty()) reasons = sample.moves.unfit_reasons[move.reasons_index];
     }
     cluster_.roll_back(0);
-    sample.peaceful = sample.placed;
+    sample.without_preemption = sample.placed;
     if (moves.victims > 0) {
-      sample.peaceful =
+      sample.without_preemption =
           sample.tasks -
           place(cluster_, added_.tasks, {.explain = true, .scheduler = scheduler}).unplaced;
       cluster_.roll_back(0);
@@ -128,9 +128,9 @@ class FileSampler {
 
   void add_update(const RollingUpdate& update, FileSample& sample) const {
     sample.update_victims = update.victims;
-    for (const auto& [workload, obstacles] : update.stalled) {
+    for (const auto& [workload, reasons] : update.stalled) {
       sample.stalled.push_back(names_[workload]);
-      sample.workloads[workload].obstacles = obstacles;
+      sample.workloads[workload].unfit_reasons = reasons;
     }
   }
 
@@ -143,8 +143,8 @@ class FileSampler {
 
 }  // namespace
 
-FileSample look_at_files(ClusterState& state, const std::vector<WantedWorkload>& workloads,
-                         const std::optional<SchedulerSeeds>& seeds) {
+FileSample sample_workloads(ClusterState& state, const std::vector<WantedWorkload>& workloads,
+                            const std::optional<SchedulerSeeds>& seeds) {
   FileSampler sampler(state, workloads);
   return seeds ? sampler.likely(*seeds) : sampler.packed();
 }

@@ -21,14 +21,14 @@ struct FileSample {
     std::uint64_t replaces = 0;
     // The reasons why the workload's first unplaced task cannot be placed, each with the number of
     // agents that it rules out.
-    std::vector<ObstacleCount> obstacles;
+    std::vector<UnfitCount> unfit_reasons;
 
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
       v("tasks", self.tasks);
       v("placed", self.placed);
       v("replaces", self.replaces);
-      v("obstacles", self.obstacles);
+      v("obstacles", self.unfit_reasons);
     }
   };
 
@@ -36,7 +36,8 @@ struct FileSample {
   std::vector<Workload> workloads;
   std::uint64_t tasks = 0;
   std::uint64_t placed = 0;
-  std::uint64_t peaceful = 0;  // The number of new tasks that can be placed without preemption.
+  std::uint64_t without_preemption =
+      0;  // The number of new tasks that can be placed without preemption.
   std::uint64_t unplaced_after_waiting = 0;
   bool sure = false;
   std::vector<std::string> replaced;
@@ -67,7 +68,7 @@ struct FileSample {
     v("workloads", self.workloads);
     v("tasks", self.tasks);
     v("placed", self.placed);
-    v("peaceful", self.peaceful);
+    v("peaceful", self.without_preemption);
     v("unplaced_after_waiting", self.unplaced_after_waiting);
     v("sure", self.sure);
     v("replaced", self.replaced);
@@ -80,8 +81,8 @@ struct FileSample {
 
 // Adds the workloads to `state` and tries to place their tasks. If `seeds` has a value, the
 // simulated kube-scheduler places them. The caller must fill the field `missing` of the result.
-[[nodiscard]] FileSample look_at_files(ClusterState& state,
-                                       const std::vector<WantedWorkload>& workloads,
-                                       const std::optional<SchedulerSeeds>& seeds);
+[[nodiscard]] FileSample sample_workloads(ClusterState& state,
+                                          const std::vector<WantedWorkload>& workloads,
+                                          const std::optional<SchedulerSeeds>& seeds);
 
 }  // namespace meseta::planning

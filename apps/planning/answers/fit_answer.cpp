@@ -25,13 +25,13 @@ struct FitFigures {
     const FailureDomains::Domain* domain;
     Estimate lost;
     Estimate unplaced;
-    Estimate room;
+    Estimate free_copies;
     Estimate fit;
     std::string limit;
     bool counted;
     Estimate held_back;
 
-    [[nodiscard]] bool guessed() const { return !counted && fit.max > 0; }
+    [[nodiscard]] bool is_estimated() const { return !counted && fit.max > 0; }
   };
 
   Estimate now;
@@ -42,7 +42,7 @@ struct FitFigures {
   Estimate after;
   // The figures for each failure domain, with the most harmful loss first.
   std::vector<Domain> domains;
-  Estimate peaceful;
+  Estimate without_preemption;
   Estimate after_waiting;
   // The sample whose details are listed. This is the sample of the first seed or, with
   // kube-scheduler, the first sample in which the most copies fit.
@@ -92,7 +92,7 @@ FitFigures figures_of_fit(std::vector<FitSample> samples, const FailureDomains& 
     };
     figures.domains.push_back(
         {&domains.list[i], figure(&FitLoss::lost), figure(&FitLoss::unplaced),
-         figure(&FitLoss::room), figure(&FitLoss::fit),
+         figure(&FitLoss::free_copies), figure(&FitLoss::fit),
          commonest_limit(samples, [i](const FitSample& one) { return one.losses[i].limit; }),
          std::ranges::all_of(samples, [i](const FitSample& one) { return one.losses[i].counted; }),
          figure(&FitLoss::held_back)});
@@ -100,7 +100,7 @@ FitFigures figures_of_fit(std::vector<FitSample> samples, const FailureDomains& 
   std::ranges::stable_sort(figures.domains, {}, [](const FitFigures::Domain& one) {
     return std::pair(-one.unplaced.mean, one.fit.mean);
   });
-  figures.peaceful = estimate(std::mem_fn(&FitSample::peaceful));
+  figures.without_preemption = estimate(std::mem_fn(&FitSample::without_preemption));
   figures.after_waiting = estimate(std::mem_fn(&FitSample::after_waiting));
   figures.shown = std::move(samples.front());
   return figures;
@@ -108,7 +108,7 @@ FitFigures figures_of_fit(std::vector<FitSample> samples, const FailureDomains& 
 
 FitFigures figures_of_likely_fit(ClusterState& state, const WantedTask& task,
                                  const FailureDomains& domains, const SchedulerSeeds& seeds) {
-  std::vector<FitSample> samples = look_at_likely_fit(state, task, domains, seeds);
+  std::vector<FitSample> samples = sample_likely_fit(state, task, domains, seeds);
   const auto count_now = [](const FitSample& one) { return one.now.tasks; };
   ConcernedTasks concerned(state);
   concerned.add_running();
@@ -155,9 +155,10 @@ std::string sentence_of_fit(const FitFigures& figures, const FailureDomains& dom
   std::string text = now.max == 0 ? "No more tasks" : now.words("more task");
   if (figures.shown.cut_short) text = "At least " + text;
   text += now.is_one() ? " fits now" : " fit now";
-  if (figures.peaceful.mean < now.mean)
-    text += " by preemption (" + figures.peaceful.text() + " without)";
-  if (figures.shown.order_decides && now.max > 0 && !figures.likely) text += " in the order tried";
+  if (figures.without_preemption.mean < now.mean)
+    text += " by preemption (" + figures.without_preemption.text() + " without)";
+  if (figures.shown.depends_on_order && now.max > 0 && !figures.likely)
+    text += " in the order tried";
   if (!figures.shown.cut_short) text += ", limited by " + limit_in_words(figures.limit);
   if (figures.shown.has_rules && figures.after_waiting.mean < now.mean)
     text += ", or " + figures.after_waiting.text() + " after the waiting tasks";
@@ -205,9 +206,12 @@ Answer answer_of_fit(const FitFigures& figures, const FailureDomains& domains) {
                                {"running tasks without room", {{.value = 0}}}}};
   for (const FitFigures::Domain& one : figures.domains) {
     losses.add([&]() -> std::vector<std::string> {
-      return {
-          one.domain->name, one.limit,           with_separators(one.domain->agents.size()),
-          one.lost.text(),  one.unplaced.text(), (one.guessed() ? "about " : "") + one.fit.text()};
+      return {one.domain->name,
+              one.limit,
+              with_separators(one.domain->agents.size()),
+              one.lost.text(),
+              one.unplaced.text(),
+              (one.is_estimated() ? "about " : "") + one.fit.text()};
     });
     if (by_loss.steps.size() > kChartedDomainsMax) continue;
     by_loss.steps.push_back(one.domain->name);
@@ -229,13 +233,13 @@ void add_rules_to_fit(const FitFigures& figures, const FailureDomains& domains, 
   const std::string seed = answer.simulated ? ", with the first seed" : "";
   Answer::Table stops{.title = "What blocks one more task" + seed,
                       .rows = {{"obstacle", "agents"}}};
-  for (const ObstacleCount& one : shown.obstacles)
+  for (const UnfitCount& one : shown.unfit_reasons)
     stops.rows.push_back({one.text, with_separators(one.agents)});
   answer.tables.insert(answer.tables.begin() + 1,
                        {stops, shown.victims.table("Victims without a place" + seed, false),
                         shown.victims.table("Victims that move" + seed, true)});
   if (!shown.victims.all.empty()) {
-    answer.headlines.push_back({"Without preemption", figures.peaceful.text(), ""});
+    answer.headlines.push_back({"Without preemption", figures.without_preemption.text(), ""});
     answer.notes.push_back("The new tasks preempt " + counted(shown.victims.all.size(), "task") +
                            ", and there is no other place for " +
                            with_separators(shown.victims.unplaced) + " of them.");
@@ -244,7 +248,7 @@ void add_rules_to_fit(const FitFigures& figures, const FailureDomains& domains, 
     answer.sentence +=
         " There is no place for " + counted(shown.victims.unplaced, "victim") + seed + ".";
   shown.victims.note_budgets(answer);
-  if (shown.order_decides && !figures.likely) {
+  if (shown.depends_on_order && !figures.likely) {
     answer.certainty +=
         " The place of one copy decides where the next can go, so a scheduler can fit more or "
         "fewer.";
@@ -254,17 +258,17 @@ void add_rules_to_fit(const FitFigures& figures, const FailureDomains& domains, 
         "Lost agents still count as places for spread, as failed nodes do until they are deleted.");
   }
   const auto guessed = static_cast<std::uint64_t>(
-      std::ranges::count_if(figures.domains, &FitFigures::Domain::guessed));
+      std::ranges::count_if(figures.domains, &FitFigures::Domain::is_estimated));
   if (guessed == 0) return;
   answer.certainty += " For the loss of the " + counted(guessed, "smallest " + domains.noun) +
                       ", the number of new tasks is an estimate that can be too high.";
 }
 
 void write_fit_placements(JsonWriter& json, const FitFigures& figures) {
-  figures.peaceful.write(json.key("fit_without_preemption"));
+  figures.without_preemption.write(json.key("fit_without_preemption"));
   figures.after_waiting.write(json.key("fit_after_waiting"));
   const FitSample& shown = figures.shown;
-  json.key("order_decides").boolean(shown.order_decides);
+  json.key("order_decides").boolean(shown.depends_on_order);
   if (figures.likely) {
     json.key("best_packing").open_object(JsonWriter::Shape::Flat);
     json.key("fit_now").number(figures.likely->best_now);
@@ -273,7 +277,7 @@ void write_fit_placements(JsonWriter& json, const FitFigures& figures) {
     json.close();
   }
   if (!shown.has_rules) return;
-  write_obstacles(json.key("stopped_by"), shown.obstacles);
+  write_unfit_reasons(json.key("stopped_by"), shown.unfit_reasons);
   json.key("placements").open_array();
   for (const FitStep& step : shown.steps) {
     json.open_object(JsonWriter::Shape::Flat);
@@ -313,7 +317,7 @@ void write_fit(JsonWriter& json, const WantedTask& task, const FitFigures& figur
     one.unplaced.write(json.key("unplaced"));
     if (figures.likely) one.held_back.write(json.key("held_back"));
     one.fit.write(json.key("fit"));
-    one.room.write(json.key("room"));
+    one.free_copies.write(json.key("room"));
     json.key("limited_by").text(one.limit);
     if (!one.counted) json.key("estimated").boolean(true);
     json.close();
@@ -335,7 +339,7 @@ Result<CopiesAnswer> count_copies(StateSource source, const WantedTask& task,
   } else {
     auto samples = source.each<FitSample>([&](ClusterState& state) {
       if (prepare) prepare(state);
-      return look_at_fit(state, task, domains);
+      return sample_fit(state, task, domains);
     });
     TRY(samples);
     *figures = figures_of_fit(*std::move(samples), domains, false);
@@ -343,8 +347,8 @@ Result<CopiesAnswer> count_copies(StateSource source, const WantedTask& task,
   const std::optional<FitFigures::Likely>& likely = figures->likely;
   Answer answer = answer_of_fit(*figures, domains);
   const bool exact =
-      !figures->shown.order_decides && !figures->shown.cut_short && !(likely && likely->moves) &&
-      std::ranges::none_of(figures->domains, &FitFigures::Domain::guessed) &&
+      !figures->shown.depends_on_order && !figures->shown.cut_short && !(likely && likely->moves) &&
+      std::ranges::none_of(figures->domains, &FitFigures::Domain::is_estimated) &&
       (!figures->shown.has_rules || figures->after_waiting.mean == figures->now.mean);
   source.describe(answer, {.exact = exact, .preempts = true});
   if (likely) {

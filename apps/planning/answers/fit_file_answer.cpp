@@ -30,7 +30,7 @@ const WantedWorkload* first_refused(const Manifests& files) {
 
 // Makes the workloads that the Kubernetes API server would reject impossible to place. It adds a
 // constraint on the property `.admitted`, which no agent has.
-Manifests without_place_for_refused(Manifests files) {
+Manifests make_refused_unplaceable(Manifests files) {
   for (WantedWorkload& workload : files.workloads) {
     if (!workload.refusal.empty()) workload.rules.constraints.push_back({.property = ".admitted"});
   }
@@ -48,7 +48,7 @@ void add_what_is_missing(const ClusterState& state, const Manifests& files,
   for (std::size_t i = 0; i < files.workloads.size(); ++i) {
     const std::string& refusal = files.workloads[i].refusal;
     if (!refusal.empty())
-      sample.workloads[i].obstacles = {{"admission", refusal, state.agents.size()}};
+      sample.workloads[i].unfit_reasons = {{"admission", refusal, state.agents.size()}};
   }
 }
 
@@ -69,14 +69,14 @@ Result<std::string> note_on_autoscalers(StateSource source, std::vector<WantedWo
   if (tasks > kPlacedCopiesMax) return begin + "there are too many tasks to try.";
   auto state = source.first();
   TRY(state);
-  const FileSample sample = look_at_files(*state, workloads, scheduler_seeds(source));
+  const FileSample sample = sample_workloads(*state, workloads, scheduler_seeds(source));
   return begin + "there is a place for " + with_separators(sample.placed) + " of " +
          counted(sample.tasks, "task") + ".";
 }
 
 // Returns the beginning of the answer's sentence for the case that the workloads do not fit with
 // some seeds of kube-scheduler, although another seed or the best packing does better.
-std::string likely_misfit(const FileSample& sample) {
+std::string likely_unfit_text(const FileSample& sample) {
   const FileSample::Likely& likely = *sample.likely;
   const std::uint64_t seeds = likely.placed.size();
   if (2 * likely.failures > seeds) {
@@ -103,7 +103,7 @@ std::string sentence_of_files(const FileSample& sample, const Manifests& files) 
            (stalled > 1 ? " and " + counted(stalled - 1, "other") + " find" : " finds") +
            " no room beside the old tasks. If those end first, there is a place for " + tasks;
   } else if (!sample.has_room() && (by_luck || packs_better)) {
-    text = likely_misfit(sample);
+    text = likely_unfit_text(sample);
   } else if (!sample.has_room()) {
     text =
         "It does not fit: there is a place for " + with_separators(sample.placed) + " of " + tasks;
@@ -115,7 +115,7 @@ std::string sentence_of_files(const FileSample& sample, const Manifests& files) 
   }
   if (sample.moves.victims > 0) {
     text += " by preempting " + counted(sample.moves.victims, "other") + " (for " +
-            with_separators(sample.peaceful) + " without)";
+            with_separators(sample.without_preemption) + " without)";
   }
   if (sample.stranded_victims() > 0)
     text += ", and none for " + counted(sample.stranded_victims(), "victim");
@@ -155,7 +155,7 @@ Answer answer_of_files(const FileSample& sample, const Manifests& files) {
       all.rows.push_back({name, to_string(files.workloads[i].needs.resources),
                           with_separators(one.tasks), with_separators(one.placed),
                           with_separators(one.replaces)});
-      for (const ObstacleCount& stop : one.obstacles)
+      for (const UnfitCount& stop : one.unfit_reasons)
         stops.rows.push_back({name, stop.text, with_separators(stop.agents)});
       if (chart.steps.size() == kChartedWorkloadsMax) continue;
       chart.steps.push_back(files.workloads[i].name);
@@ -201,16 +201,16 @@ void write_missing_agents(JsonWriter& json, const MissingAgents& missing,
   json.close();
 }
 
-bool files_can_lack_room(const FileSample& sample, const Manifests& files,
-                         const Scenario& scenario) {
-  return can_lack_room(sample.likely ? sample.likely->losses : scenario.losses) ||
-         can_lack_room(files.losses);
+bool files_may_lack_capacity(const FileSample& sample, const Manifests& files,
+                             const Scenario& scenario) {
+  return may_lack_capacity(sample.likely ? sample.likely->losses : scenario.losses) ||
+         may_lack_capacity(files.losses);
 }
 
 void write_fit_of_files(JsonWriter& json, const FileSample& sample, const Manifests& files,
                         const Scenario& scenario) {
   json.key("fits").boolean(sample.fits() && first_refused(files) == nullptr);
-  json.key("certain").boolean(sample.sure && !files_can_lack_room(sample, files, scenario));
+  json.key("certain").boolean(sample.sure && !files_may_lack_capacity(sample, files, scenario));
   if (sample.likely) {
     json.key("tasks_seed").number(sample.likely->worst_seed);
     Estimate::of_outcomes(sample.likely->placed).write(json.key("placed_by_seeds"));
@@ -218,7 +218,7 @@ void write_fit_of_files(JsonWriter& json, const FileSample& sample, const Manife
   }
   write_name_list(json.key("stalled"), sample.stalled);
   json.key("placed").number(sample.placed);
-  json.key("placed_without_preemption").number(sample.peaceful);
+  json.key("placed_without_preemption").number(sample.without_preemption);
   json.key("workloads").open_array();
   for (std::size_t i = 0; i < files.workloads.size(); ++i) {
     json.open_object(JsonWriter::Shape::Flat);
@@ -228,7 +228,7 @@ void write_fit_of_files(JsonWriter& json, const FileSample& sample, const Manife
     json.key("tasks").number(sample.workloads[i].tasks);
     json.key("placed").number(sample.workloads[i].placed);
     json.key("replaces").number(sample.workloads[i].replaces);
-    write_obstacles(json.key("stopped_by"), sample.workloads[i].obstacles);
+    write_unfit_reasons(json.key("stopped_by"), sample.workloads[i].unfit_reasons);
     json.close();
   }
   json.close();
@@ -257,18 +257,18 @@ bool has_one_shape(const Manifests& files) {
 
 Result<RenderedAnswer> answer_fit_of_files(const Question& question, StateSource source,
                                            const Manifests& wanted, const FitFileOptions& options) {
-  const Manifests files = without_place_for_refused(wanted);
+  const Manifests files = make_refused_unplaceable(wanted);
   const auto at_maximum = note_on_autoscalers(source, files.workloads);
   TRY(at_maximum);
   const std::optional<SchedulerSeeds> seeds = scheduler_seeds(source);
   std::optional<CopiesAnswer> copies;
   if (options.domains) {
-    auto made = count_copies_of_file(source, *options.domains, files);
-    TRY(made);
-    copies = *std::move(made);
+    auto counted = count_copies_of_file(source, *options.domains, files);
+    TRY(counted);
+    copies = *std::move(counted);
   }
   const auto samples = source.each<FileSample>([&](ClusterState& state) {
-    FileSample sample = look_at_files(state, files.workloads, seeds);
+    FileSample sample = sample_workloads(state, files.workloads, seeds);
     add_what_is_missing(state, files, seeds, sample);
     return sample;
   });
@@ -287,7 +287,7 @@ Result<RenderedAnswer> answer_fit_of_files(const Question& question, StateSource
                        !worst.has_room());
   } else {
     answer.certainty += placement_certainty(
-        worst.fits(), worst.sure, files_can_lack_room(worst, files, question.plan.scenario));
+        worst.fits(), worst.sure, files_may_lack_capacity(worst, files, question.plan.scenario));
   }
   if (worst.likely && !options.count_in_sentence) answer.import_losses = worst.likely->losses;
   if (!at_maximum->empty()) answer.sentence += " " + *at_maximum;

@@ -33,7 +33,7 @@ void place_fitting_copies(Arrangement& cluster, std::uint32_t shape, FitSample& 
   }
   if (copies.count < kPlacedCopiesMax) {
     sample.now.tasks = copies.count;
-    sample.obstacles = obstacles_to(cluster, shape);
+    sample.unfit_reasons = count_unfit(cluster, shape);
   } else {
     sample.cut_short =
         sample.now.tasks == copies.count || state.shapes[shape].needs.resources.empty();
@@ -41,8 +41,8 @@ void place_fitting_copies(Arrangement& cluster, std::uint32_t shape, FitSample& 
   std::erase_if(victims, [&](std::uint32_t task) { return cluster.agent_of(task) != kNowhere; });
   std::ranges::sort(victims);
   victims.erase(std::unique(victims.begin(), victims.end()), victims.end());
-  Moves moves =
-      place(cluster, victims, {.explain = true, .tolerated = UINT64_MAX, .scheduler = scheduler});
+  Moves moves = place(cluster, victims,
+                      {.explain = true, .unplaced_max = UINT64_MAX, .scheduler = scheduler});
   moves.all.insert(moves.all.begin(), copies.restarted.begin(), copies.restarted.end());
   for (Move& move : moves.all) move.preempted = true;
   sample.victims = MoveList::of(cluster, moves);
@@ -58,7 +58,7 @@ void count_after_losses(Arrangement& cluster, CopyCounter& counter, const Failur
     for (const std::uint32_t agent : domain.agents)
       order.back().first -= state.agents[agent].total.cpus().milli;
   }
-  if (!counter.sums_agents()) std::sort(order.begin(), order.end());
+  if (!counter.is_additive()) std::sort(order.begin(), order.end());
   sample.losses.assign(order.size(), {});
   std::uint64_t steps = 0;
   for (std::size_t i = 0; i < order.size(); ++i) {
@@ -69,13 +69,13 @@ void count_after_losses(Arrangement& cluster, CopyCounter& counter, const Failur
     const Moves moves = lose(cluster, agents, options);
     loss.unplaced = moves.unplaced;
     loss.moved = moves.all.size() - moves.unplaced;
-    loss.counted = counter.sums_agents() || (i < kRecountedDomainsMin && loss.unplaced == 0) ||
+    loss.counted = counter.is_additive() || (i < kRecountedDomainsMin && loss.unplaced == 0) ||
                    steps < kRecountStepsMax;
-    FitCount room = loss.counted ? counter.room(scheduler) : counter.summed();
-    if (!loss.counted && room.tasks > sample.now.tasks) room = sample.now;
-    steps += room.tasks * (counter.preempts() ? kStepsOfPreemption : 1) + state.agents.size();
-    loss.room = room.tasks;
-    loss.limit = room.limit;
+    FitCount capacity = loss.counted ? counter.count_fitting(scheduler) : counter.summed();
+    if (!loss.counted && capacity.tasks > sample.now.tasks) capacity = sample.now;
+    steps += capacity.tasks * (counter.preempts() ? kStepsOfPreemption : 1) + state.agents.size();
+    loss.free_copies = capacity.tasks;
+    loss.limit = capacity.limit;
     if (scheduler != nullptr && sample.spreads && loss.unplaced > 0) {
       for (const std::uint32_t agent : agents) cluster.remove(agent);
       const std::uint64_t left = place(cluster, unplaced_tasks(moves), options).unplaced;
@@ -88,22 +88,24 @@ void count_after_losses(Arrangement& cluster, CopyCounter& counter, const Failur
 std::uint32_t add_wanted_shape(ClusterState& state, const WantedTask& task) {
   ClusterState::Shape wanted{task.needs, task.models, state.tenant_of(task.framework, task.role)};
   if (task.rules) wanted.kind = state.add_kind(*task.rules);
-  state.rank(wanted, task.framework, task.priority);
+  state.set_priority(wanted, task.framework, task.priority);
   return state.shape_of(wanted);
 }
 
 FitSample packed_fit(Arrangement& cluster, CopyCounter& counter, std::uint32_t shape,
                      const FailureDomains& domains) {
-  FitSample sample{.now = counter.room(),
+  FitSample sample{.now = counter.count_fitting(),
                    .has_rules = cluster.has_rules(),
-                   .order_decides = counter.order_decides()};
+                   .depends_on_order = counter.depends_on_order()};
   if (sample.has_rules) place_fitting_copies(cluster, shape, sample);
   for (const placement::Rules& rules : cluster.rule_index().layout().kinds) {
     for (const placement::SpreadRule& rule : rules.spread) sample.spreads |= rule.skew_max > 0;
   }
-  sample.peaceful =
-      counter.preempts() ? CopyCounter(cluster, shape, false).room().tasks : sample.now.tasks;
-  sample.after_waiting = place_waiting(cluster) > 0 ? counter.room().tasks : sample.now.tasks;
+  sample.without_preemption = counter.preempts()
+                                  ? CopyCounter(cluster, shape, false).count_fitting().tasks
+                                  : sample.now.tasks;
+  sample.after_waiting =
+      place_waiting(cluster) > 0 ? counter.count_fitting().tasks : sample.now.tasks;
   cluster.roll_back(0);
   count_after_losses(cluster, counter, domains, sample);
   return sample;
@@ -133,16 +135,16 @@ std::vector<FitSample> sample_seeds(const ClusterState& state, KubeScheduler& sc
 
 }  // namespace
 
-FitSample look_at_fit(ClusterState& state, const WantedTask& task, const FailureDomains& domains) {
+FitSample sample_fit(ClusterState& state, const WantedTask& task, const FailureDomains& domains) {
   const std::uint32_t shape = add_wanted_shape(state, task);
   Arrangement cluster(state);
   CopyCounter counter(cluster, shape, true);
   return packed_fit(cluster, counter, shape, domains);
 }
 
-std::vector<FitSample> look_at_likely_fit(ClusterState& state, const WantedTask& task,
-                                          const FailureDomains& domains,
-                                          const SchedulerSeeds& seeds) {
+std::vector<FitSample> sample_likely_fit(ClusterState& state, const WantedTask& task,
+                                         const FailureDomains& domains,
+                                         const SchedulerSeeds& seeds) {
   const std::uint32_t shape = add_wanted_shape(state, task);
   Arrangement cluster(state);
   CopyCounter counter(cluster, shape, true);
@@ -150,9 +152,9 @@ std::vector<FitSample> look_at_likely_fit(ClusterState& state, const WantedTask&
   KubeScheduler scheduler(cluster);
   std::vector<FitSample> samples = sample_seeds(state, scheduler, seeds, [&] {
     FitSample sample = best;
-    if (best.order_decides && !best.cut_short) {
+    if (best.depends_on_order && !best.cut_short) {
       place_fitting_copies(cluster, shape, sample, &scheduler);
-      for (std::uint64_t* const part : {&sample.peaceful, &sample.after_waiting})
+      for (std::uint64_t* const part : {&sample.without_preemption, &sample.after_waiting})
         *part = *part == best.now.tasks ? sample.now.tasks : std::min(*part, sample.now.tasks);
     }
     count_after_losses(cluster, counter, domains, sample, &scheduler);

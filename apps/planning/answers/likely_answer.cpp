@@ -5,7 +5,7 @@
 namespace meseta::planning {
 
 std::optional<SchedulerSeeds> scheduler_seeds(const StateSource& source) {
-  if (!source.of_kubernetes()) return std::nullopt;
+  if (!source.is_kubernetes()) return std::nullopt;
   const Question& question = source.question();
   SchedulerSeeds seeds{.first = question.seeds.first, .jobs = question.jobs};
   if (question.seeds_given) seeds.count = question.seeds.count();

@@ -40,27 +40,28 @@ MoveList MoveList::of(const Arrangement& cluster, const Moves& moves,
     for (const std::uint32_t index : cluster.budgets_of(move.task)) {
       const PlanBudget& budget = cluster.budgets()[index];
       if (move.preempted && !budget.is_at_least && victims_of[index]++ == budget.away_max)
-        list.broken.push_back(budget.name);
+        list.exceeded_budgets.push_back(budget.name);
     }
     if (move.to != kNowhere || !cluster.has_rules()) continue;
-    const auto [stop, added] = stops.try_emplace({task.shape, cluster.home_of(move.task), move.why},
-                                                 static_cast<std::uint32_t>(list.stops.size()));
-    if (added) list.stops.push_back(obstacles_of(cluster, moves, move));
-    list.all.back().stop = stop->second;
+    const auto [stop, added] =
+        stops.try_emplace({task.shape, cluster.home_of(move.task), move.why},
+                          static_cast<std::uint32_t>(list.unfit_reasons.size()));
+    if (added) list.unfit_reasons.push_back(unfit_reasons_of(cluster, moves, move));
+    list.all.back().reasons_index = stop->second;
   }
   return list;
 }
 
 Answer::Table MoveList::table(const std::string& title, bool placed) const {
-  Answer::Table made{
+  Answer::Table result{
       .title = title,
       .left = 5,
       .rows = {{"task", "framework", "resources", "from", placed ? "to" : "reason"}}};
   for (const Entry& move : all) {
     if (move.to.empty() == placed) continue;
-    made.add([&]() -> std::vector<std::string> {
+    result.add([&]() -> std::vector<std::string> {
       std::string last = placed ? move.to : move.why;
-      if (move.stop != kNowhere) last = obstacles_text(stops[move.stop]);
+      if (move.reasons_index != kNowhere) last = unfit_text(unfit_reasons[move.reasons_index]);
       if (placed && !move.replaced)
         last += move.why_not_replaced.empty() ? ", if it is started by hand"
                                               : ", but " + move.why_not_replaced;
@@ -71,7 +72,7 @@ Answer::Table MoveList::table(const std::string& title, bool placed) const {
               shapes[move.shape], move.from.empty() ? "new" : move.from, last};
     });
   }
-  return made;
+  return result;
 }
 
 void MoveList::write(JsonWriter& json) const {
@@ -86,7 +87,8 @@ void MoveList::write(JsonWriter& json) const {
     json.key("to");
     move.to.empty() ? json.null() : json.text(move.to);
     if (move.to.empty()) json.key("reason").text(move.why);
-    if (move.stop != kNowhere) write_obstacles(json.key("stopped_by"), stops[move.stop]);
+    if (move.reasons_index != kNowhere)
+      write_unfit_reasons(json.key("stopped_by"), unfit_reasons[move.reasons_index]);
     json.key("evicted_before");
     move.evicted_before == kNowhere ? json.null() : json.number(move.evicted_before);
     if (move.preempted) json.key("preempted").boolean(true);
@@ -99,9 +101,11 @@ void MoveList::write(JsonWriter& json) const {
 }
 
 void MoveList::note_budgets(Answer& answer) const {
-  if (broken.empty()) return;
-  answer.sentence += " The preemption breaks the budget " + broken.front() +
-                     (broken.size() > 1 ? " and " + counted(broken.size() - 1, "other") : "") + ".";
+  if (exceeded_budgets.empty()) return;
+  answer.sentence +=
+      " The preemption breaks the budget " + exceeded_budgets.front() +
+      (exceeded_budgets.size() > 1 ? " and " + counted(exceeded_budgets.size() - 1, "other") : "") +
+      ".";
 }
 
 void write_name_list(JsonWriter& json, const std::vector<std::string>& names) {
@@ -110,7 +114,7 @@ void write_name_list(JsonWriter& json, const std::vector<std::string>& names) {
   json.close();
 }
 
-bool can_lack_room(const std::vector<ImportLoss>& losses) {
+bool may_lack_capacity(const std::vector<ImportLoss>& losses) {
   return std::ranges::any_of(losses, [](const ImportLoss& loss) {
     return loss.error_direction != ImportLoss::ErrorDirection::Pessimistic;
   });

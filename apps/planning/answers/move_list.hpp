@@ -23,7 +23,7 @@ struct MoveList {
     std::uint32_t evicted_before = kNowhere;
     bool preempted = false;
     bool replaced = true;
-    std::uint32_t stop = kNowhere;
+    std::uint32_t reasons_index = kNowhere;
     std::vector<std::string> victims = {};
     std::string why_not_replaced = {};
 
@@ -38,7 +38,7 @@ struct MoveList {
       v("evicted_before", self.evicted_before);
       v("preempted", self.preempted);
       v("replaced", self.replaced);
-      v("stop", self.stop);
+      v("stop", self.reasons_index);
       v("victims", self.victims);
       v("why_not_replaced", self.why_not_replaced);
     }
@@ -49,11 +49,11 @@ struct MoveList {
   // index into this list.
   std::vector<std::string> owners;
   std::vector<std::string> shapes;
-  std::vector<std::vector<ObstacleCount>> stops;
+  std::vector<std::vector<UnfitCount>> unfit_reasons;
   std::uint64_t unplaced = 0;
   std::uint64_t victims = 0;
   // The names of the disruption budgets that the preemptions exceed.
-  std::vector<std::string> broken = {};
+  std::vector<std::string> exceeded_budgets = {};
 
   // Builds the list from `moves`, which must be the most recent changes made to `cluster`. Every
   // moved task must exist in `cluster.state()`.
@@ -73,8 +73,8 @@ struct MoveList {
     v("all", self.all);
     v("owners", self.owners);
     v("shapes", self.shapes);
-    v("broken", self.broken);
-    v("stops", self.stops);
+    v("broken", self.exceeded_budgets);
+    v("stops", self.unfit_reasons);
     v("unplaced", self.unplaced);
     v("victims", self.victims);
   }
@@ -84,11 +84,11 @@ void write_name_list(JsonWriter& json, const std::vector<std::string>& names);
 
 // Returns true if one of the import losses can mean that the real cluster has less capacity than
 // the answer assumes.
-[[nodiscard]] bool can_lack_room(const std::vector<ImportLoss>& losses);
+[[nodiscard]] bool may_lack_capacity(const std::vector<ImportLoss>& losses);
 
 // Returns sentences that say how far the answer depends on the choices of the real scheduler.
 // `placed` means that all tasks were placed, and `sure` that this is proven for any scheduler.
-// `lacks_room` is the result of can_lack_room().
+// `lacks_room` is the result of may_lack_capacity().
 [[nodiscard]] std::string placement_certainty(bool placed, bool sure, bool lacks_room);
 
 }  // namespace meseta::planning

@@ -33,20 +33,20 @@ struct WaitGoal {
 };
 
 std::vector<WaitGoal> wait_goals(const std::vector<Goal>& goals, const WaitErrors& errors) {
-  std::vector<WaitGoal> made;
+  std::vector<WaitGoal> matching;
   for (std::size_t i = 0; i < goals.size(); ++i) {
     const Goal& goal = goals[i];
     if (goal.op != Goal::Op::Less && goal.op != Goal::Op::LessEqual) continue;
     const std::string figure = goal.path + (goal.framework.empty() ? "" : " for " + goal.framework);
     if (const ReplayError* const error = error_of_wait(errors, figure))
-      made.push_back({i, goal, figure, *error});
+      matching.push_back({i, goal, figure, *error});
   }
-  return made;
+  return matching;
 }
 
 // Returns a sentence that withdraws the recommendation if the given cluster misses each of its
 // missed goals by no more than the replay's error. Otherwise returns an empty string.
-std::string doubt_of_need(const std::vector<WaitGoal>& goals, const GoalRun& given) {
+std::string caveat_on_need(const std::vector<WaitGoal>& goals, const GoalRun& given) {
   auto unexplained = std::ranges::count(given.goals, false, &GoalRun::Value::met);
   std::string doubt;
   for (const WaitGoal& one : goals) {
@@ -65,15 +65,15 @@ std::string doubt_of_need(const std::vector<WaitGoal>& goals, const GoalRun& giv
 // times in `goals` by more than the replay's error. If `goals` is empty, the mean wait time is
 // compared instead. Returns an empty string if the effect is large enough, or if the given cluster
 // already meets these goals.
-std::string doubt_of_change(const std::vector<WaitGoal>& goals, const ReplayError& mean,
-                            const GoalRun& given, const GoalRuns& proposed) {
+std::string caveat_on_change(const std::vector<WaitGoal>& goals, const ReplayError& mean,
+                             const GoalRun& given, const GoalRuns& proposed) {
   const auto met = [&](const WaitGoal& one) { return given.goals[one.index].met; };
   if (!goals.empty() && std::ranges::all_of(goals, met)) return "";
   const auto same_seed = std::ranges::find(proposed.all, given.seed, &GoalRun::seed);
   const GoalRun& run = same_seed == proposed.all.end() ? proposed.all.front() : *same_seed;
-  std::string doubt = doubt_of_effect("job_waiting.mean", mean, run.job_wait - given.job_wait);
+  std::string doubt = caveat_on_effect("job_waiting.mean", mean, run.job_wait - given.job_wait);
   for (const WaitGoal& one : goals) {
-    doubt = doubt_of_effect(one.figure, one.replay, one.wait(run) - one.wait(given));
+    doubt = caveat_on_effect(one.figure, one.replay, one.wait(run) - one.wait(given));
     if (doubt.empty()) break;
   }
   return doubt;
@@ -82,7 +82,7 @@ std::string doubt_of_change(const std::vector<WaitGoal>& goals, const ReplayErro
 // Returns a sentence that withdraws the recommendation if a good run meets a goal by less than the
 // replay's error, because the real cluster could then miss the goal. Otherwise returns an empty
 // string.
-std::string doubt_of_margin(const std::vector<WaitGoal>& goals, const GoalRuns& runs) {
+std::string caveat_on_margin(const std::vector<WaitGoal>& goals, const GoalRuns& runs) {
   for (const WaitGoal& one : goals) {
     Duration margin = one.replay.error;
     for (const GoalRun& run : runs.all) {
@@ -129,18 +129,18 @@ Result<RenderedAnswer> render_with_replay(const Question& question, Answer answe
     // The baseline run `given` includes the user's --set overrides, so it differs from the proposed
     // runs only by the proposed change.
     const GoalRun given = again ? GoalRun::of(plan, question.seeds.first) : GoalRun{};
-    std::string doubt = again && !question.goals_lowered ? doubt_of_need(goals, given) : "";
+    std::string doubt = again && !question.goals_lowered ? caveat_on_need(goals, given) : "";
     if (doubt.empty() && !question.goals_lowered) {
       // In a large cluster, one agent changes the wait times very little. So the smallest
       // sufficient size nearly always meets the goals by less than the error, and the search is
       // repeated with stricter goals.
-      doubt = doubt_of_margin(goals, *proposed);
+      doubt = caveat_on_margin(goals, *proposed);
       const auto lowered = with_lowered_goals(question, goals);
       if (again && lowered && !doubt.empty()) {
         if (auto safer = again(*lowered); !safer || safer->status != Missed) return safer;
       }
     }
-    if (again && doubt.empty()) doubt = doubt_of_change(goals, replay, given, *proposed);
+    if (again && doubt.empty()) doubt = caveat_on_change(goals, replay, given, *proposed);
     recommended = doubt.empty();
     if (!recommended) {
       if (answer.facts.empty()) {

@@ -36,7 +36,7 @@ struct ShrinkFigures {
   // Returns a lower bound for the price of the remaining agents, or for their number if the search
   // does not minimize the price.
   [[nodiscard]] Int128 bound() const {
-    return (plan.by_price ? present - saving : Int128{plan.stays.size()}) - plan.gap;
+    return (plan.by_price ? present - saving : Int128{plan.kept_agents.size()}) - plan.gap;
   }
   [[nodiscard]] std::string bound_text() const {
     return plan.by_price ? monthly(bound()) : counted(static_cast<std::uint64_t>(bound()), "agent");
@@ -63,9 +63,9 @@ void add_scheduler_to_shrink(const ShrinkFigures& figures, Answer& answer) {
   const Shrinking& plan = figures.plan;
   describe_scheduler(figures.state.scenario, plan.seeds, answer);
   answer.certainty += " The plan holds with each seed.";
-  if (plan.left_today > 0) {
+  if (plan.unplaced_today > 0) {
     answer.sentence += " Even today, kube-scheduler can leave " +
-                       counted(plan.left_today, plan.exposed.empty() ? "task" : "more task") +
+                       counted(plan.unplaced_today, plan.exposed.empty() ? "task" : "more task") +
                        " without a place after a loss.";
   }
   if (plan.packed.size() > plan.steps.size()) {
@@ -74,14 +74,14 @@ void add_scheduler_to_shrink(const ShrinkFigures& figures, Answer& answer) {
         " could be removed" +
         (figures.packed_saving > 0 ? ", for " + figures.monthly(figures.packed_saving) : "") + ".";
   }
-  const auto kept = std::ranges::find(plan.stays, "scheduler", &Shrinking::Stay::reason);
-  if (plan.steps.empty() && kept != plan.stays.end())
+  const auto kept = std::ranges::find(plan.kept_agents, "scheduler", &Shrinking::KeptAgent::reason);
+  if (plan.steps.empty() && kept != plan.kept_agents.end())
     answer.sentence += " With fewer agents, " + kept->text + ".";
   ConcernedTasks concerned(figures.state);
   for (const Shrinking::Step& step : plan.steps) concerned.add(step.moves);
   if (!figures.input.domains.of_class.empty()) concerned.add_running();
   answer.import_losses = concerned.losses(true);
-  const bool keeps_all = plan.packed.empty() && plan.exposed.empty() && plan.left_today == 0;
+  const bool keeps_all = plan.packed.empty() && plan.exposed.empty() && plan.unplaced_today == 0;
   if (keeps_all) drop_losses(*answer.import_losses, ImportLoss::ErrorDirection::Optimistic);
 }
 
@@ -143,12 +143,12 @@ AgentPicture picture_of_shrink(const ShrinkFigures& figures) {
   }
   std::size_t number = 0;
   for (const Shrinking::Step& step : figures.plan.steps) {
-    picture.agents[step.agent].fate = AgentPicture::Fate::Goes;
+    picture.agents[step.agent].change = AgentPicture::Change::Removed;
     picture.agents[step.agent].note = "step " + with_separators(++number);
     for (const Move& move : step.moves)
       free[move.to] -= state.shapes[state.tasks[move.task].shape].needs.resources.scalars();
   }
-  for (const Shrinking::Stay& stay : figures.plan.stays) {
+  for (const Shrinking::KeptAgent& stay : figures.plan.kept_agents) {
     picture.agents[stay.agent].after =
         fullness_of(state.agents[stay.agent].total, free[stay.agent]);
     picture.agents[stay.agent].note = stay.text;
@@ -187,11 +187,11 @@ Answer answer_of_shrink(const ShrinkFigures& figures) {
       return row;
     });
   }
-  Answer::Table stays{.title = "Agents that stay", .left = 2, .rows = {{"agent", "why"}}};
-  for (const Shrinking::Stay& stay : plan.stays) {
-    stays.add([&] { return std::vector{state.agents[stay.agent].name, stay.text}; });
+  Answer::Table kept_table{.title = "Agents that stay", .left = 2, .rows = {{"agent", "why"}}};
+  for (const Shrinking::KeptAgent& stay : plan.kept_agents) {
+    kept_table.add([&] { return std::vector{state.agents[stay.agent].name, stay.text}; });
   }
-  answer.tables = {steps, stays};
+  answer.tables = {steps, kept_table};
   add_shrink_certainty(figures, answer);
   return answer;
 }
@@ -200,7 +200,7 @@ void write_shrink(JsonWriter& json, const ShrinkFigures& figures) {
   const Shrinking& plan = figures.plan;
   const std::vector<ClusterState::Host>& agents = figures.state.agents;
   json.key("present").number(agents.size());
-  json.key("remaining").number(plan.stays.size());
+  json.key("remaining").number(plan.kept_agents.size());
   if (has_priced_class(figures.state.scenario)) {
     json.key("currency").text(figures.state.scenario.currency);
     write_money(json.key("price"), figures.present - figures.saving);
@@ -211,7 +211,7 @@ void write_shrink(JsonWriter& json, const ShrinkFigures& figures) {
   json.key("proven").boolean(plan.gap == 0);
   json.key("unchecked_steps").number(plan.unchecked_steps);
   if (plan.seeds > 0) {
-    json.key("left_today").number(plan.left_today);
+    json.key("left_today").number(plan.unplaced_today);
     json.key("best_packing").open_object(JsonWriter::Shape::Flat);
     json.key("remaining").number(agents.size() - plan.packed.size());
     if (has_priced_class(figures.state.scenario))
@@ -238,7 +238,7 @@ void write_shrink(JsonWriter& json, const ShrinkFigures& figures) {
   }
   json.close();
   json.key("stays").open_array();
-  for (const Shrinking::Stay& stay : plan.stays) {
+  for (const Shrinking::KeptAgent& stay : plan.kept_agents) {
     json.open_object(JsonWriter::Shape::Flat);
     json.key("agent").text(agents[stay.agent].name);
     json.key("reason").text(stay.reason);

@@ -27,15 +27,15 @@ struct SizeFigures {
   [[nodiscard]] std::int64_t shown() const { return found.value_or(setting.range().last()); }
   [[nodiscard]] const GoalRuns& runs() const { return tried.at(shown()).runs; }
   // Returns the runs of the value just before the found value, or null if there are no such runs.
-  [[nodiscard]] const GoalRuns* before() const {
+  [[nodiscard]] const GoalRuns* previous_runs() const {
     if (found.value_or(0) == 0) return nullptr;
     const GoalRuns& runs = tried.at(*found - 1).runs;
     return runs.all.empty() ? nullptr : &runs;
   }
-  // Returns the index of the goal that the fewest runs meet. It counts the runs in before(), or in
-  // runs() if before() is null.
+  // Returns the index of the goal that the fewest runs meet. It counts the runs in previous_runs(),
+  // or in runs() if previous_runs() is null.
   [[nodiscard]] std::size_t deciding_goal() const {
-    const GoalRuns& short_of = before() != nullptr ? *before() : runs();
+    const GoalRuns& short_of = previous_runs() != nullptr ? *previous_runs() : runs();
     std::size_t worst = 0;
     for (std::size_t i = 1; i < goals.size(); ++i) {
       if (short_of.met(i) < short_of.met(worst)) worst = i;
@@ -51,7 +51,7 @@ struct SizeFigures {
 
 // Returns a clause `, because ...` if the goal was missed for a reason other than its measured
 // value. Otherwise returns an empty string.
-std::string because_of_miss(const GoalRuns& runs, std::size_t goal) {
+std::string miss_reason_clause(const GoalRuns& runs, std::size_t goal) {
   const std::string reason = runs.miss_reason(goal);
   return reason.empty() ? "" : ", because " + reason;
 }
@@ -72,7 +72,7 @@ std::string sentence_of_size(const SizeFigures& figures) {
     return "No value of " + setting.name() + " from " + range.text(range.min) + " to " +
            range.text(range.max) + " is enough: with " + setting.text(figures.shown()) + ", " +
            seeds + ", and '" + figures.goals[figures.deciding_goal()].expr + "' is missed most" +
-           because_of_miss(runs, figures.deciding_goal()) + ".";
+           miss_reason_clause(runs, figures.deciding_goal()) + ".";
   }
   std::string text = "The " + std::string(setting.largest() ? "largest" : "smallest") +
                      (figures.proven() ? " value" : " value found") + " that meets the goals is " +
@@ -84,10 +84,10 @@ std::string sentence_of_size(const SizeFigures& figures) {
            setting.assignment(*figures.found) + ": ";
   }
   text += seeds;
-  if (const GoalRuns* const before = figures.before()) {
+  if (const GoalRuns* const before = figures.previous_runs()) {
     text += "; with " + setting.text(*figures.found - 1) + ", only " +
             before->of_all(before->good()) + " do" +
-            because_of_miss(*before, figures.deciding_goal());
+            miss_reason_clause(*before, figures.deciding_goal());
   }
   return text + ".";
 }
@@ -122,7 +122,8 @@ std::string certainty_of_size(const SizeFigures& figures) {
 // Adds the warning of a run that missed the deciding goal to the notes. The warning can name the
 // cause, such as a job that is too large for the cluster.
 void add_warning_of_miss(const SizeFigures& figures, Answer& answer) {
-  const std::int64_t index = figures.before() != nullptr ? figures.shown() - 1 : figures.shown();
+  const std::int64_t index =
+      figures.previous_runs() != nullptr ? figures.shown() - 1 : figures.shown();
   for (const GoalRun& run : figures.tried.at(index).runs.all) {
     if (run.goals[figures.deciding_goal()].reason.empty() || run.warning.empty()) continue;
     answer.notes.push_back("With " + figures.setting.text(index) + ": " + run.warning + ".");
@@ -140,7 +141,7 @@ void add_size_notes(const SizeFigures& figures, Answer& answer) {
     answer.notes.push_back(std::string("Change ") + (setting.largest() ? "--min" : "--max") +
                            ", or check whether the goal depends on this setting.");
   }
-  if (figures.found > 0 && figures.before() == nullptr) {
+  if (figures.found > 0 && figures.previous_runs() == nullptr) {
     answer.notes.push_back(
         "With " + setting.text(*figures.found - 1) +
         " the scenario is invalid: " + figures.tried.at(*figures.found - 1).invalid);

@@ -55,7 +55,7 @@ class StateSource {
   // Returns the time given with `--at`. Returns nullopt if the state is taken at the peak of the
   // load or is a recorded state.
   [[nodiscard]] std::optional<Duration> time() const { return at_; }
-  [[nodiscard]] bool of_kubernetes() const {
+  [[nodiscard]] bool is_kubernetes() const {
     return recorded_ && question_->plan.scenario.imported_from == "kubernetes";
   }
   [[nodiscard]] const Question& question() const { return *question_; }
@@ -65,10 +65,10 @@ class StateSource {
   template <class T>
   [[nodiscard]] Result<std::vector<T>> each(const std::function<T(ClusterState&)>& look) {
     const auto one = [&](std::uint64_t seed) -> Result<T> {
-      Result<ClusterState> made = state(seed);
-      if (!made) return tl::unexpected(made.error());
-      const StateFacts facts = StateFacts::of(*made);
-      T result = look(*made);
+      Result<ClusterState> cluster = state(seed);
+      if (!cluster) return tl::unexpected(cluster.error());
+      const StateFacts facts = StateFacts::of(*cluster);
+      T result = look(*cluster);
       result.facts = facts;
       return result;
     };
@@ -81,9 +81,9 @@ class StateSource {
   // Returns the cluster state of the first seed, computed in this process. Call either this
   // function or each().
   [[nodiscard]] Result<ClusterState> first() {
-    Result<ClusterState> made = state(question_->seeds.first);
-    if (made) facts_.push_back(StateFacts::of(*made));
-    return made;
+    Result<ClusterState> cluster = state(question_->seeds.first);
+    if (cluster) facts_.push_back(StateFacts::of(*cluster));
+    return cluster;
   }
 
   // Method tells describe() how an answer was computed. describe() sets the answer's certainty and

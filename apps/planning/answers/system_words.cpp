@@ -29,29 +29,30 @@ class SystemWords {
   }
 
   void operator()(std::string& text) const {
-    std::string made;
+    std::string translated;
     for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
       end = std::min(text.find(' ', at), text.size());
       const std::string_view token = std::string_view(text).substr(at, end - at);
       const std::string_view word = token.substr(0, token.find_last_not_of(".,;:?)") + 1);
       const auto other = words_.find(word);
       // A word that follows `==` or `!=` is the value of a label, and must stay unchanged.
-      if (other == words_.end() || made.ends_with("= ")) {
-        made += token;
+      if (other == words_.end() || translated.ends_with("= ")) {
+        translated += token;
       } else {
-        if (made.ends_with(" an ") || made.ends_with("An ")) made.erase(made.size() - 2, 1);
-        made.append(other->second) += token.substr(word.size());
+        if (translated.ends_with(" an ") || translated.ends_with("An "))
+          translated.erase(translated.size() - 2, 1);
+        translated.append(other->second) += token.substr(word.size());
       }
-      if (end < text.size()) made += ' ';
+      if (end < text.size()) translated += ' ';
     }
-    text = std::move(made);
+    text = std::move(translated);
   }
 
  private:
-  void add(const std::string& ours, const std::string& theirs) {
+  void add(const std::string& meseta_word, const std::string& system_word) {
     for (const char* const ending : {"", "s"}) {
-      words_[ours + ending] = theirs + ending;
-      words_[with_capital(ours) + ending] = with_capital(theirs) + ending;
+      words_[meseta_word + ending] = system_word + ending;
+      words_[with_capital(meseta_word) + ending] = with_capital(system_word) + ending;
     }
   }
 
@@ -67,7 +68,7 @@ void use_system_words(const Scenario& scenario, Answer& answer) {
        {&answer.sentence, &answer.certainty, &answer.title, &answer.agents.title})
     translate(*text);
   translate(answer.agents.noun);
-  for (std::string& doubt : answer.doubts) translate(doubt);
+  for (std::string& doubt : answer.loss_warnings) translate(doubt);
   for (std::string& note : answer.notes) translate(note);
   for (FigurePage::Fact& fact : answer.facts) {
     translate(fact.label);

@@ -46,7 +46,7 @@ class Calibration {
 
   // Runs one round of all steps. The round's samples are kept only if `counts` is true.
   Result<void> run_round(bool counts) {
-    counts_ = counts;
+    is_measuring_ = counts;
     finish({});
     for (const auto part :
          {&Calibration::get_offers, &Calibration::subscribe_guests, &Calibration::answer_offers,
@@ -64,11 +64,11 @@ class Calibration {
   }
 
   // Waits until the master has processed all messages that were sent to it, and is idle.
-  void settle() {
+  void wait_until_idle() {
     Duration before{-1};
     while (!wires_.error()) {
-      const bool sleeps = master_->sleeps();
-      const Duration now = master_->spent();
+      const bool sleeps = master_->is_sleeping();
+      const Duration now = master_->cpu_time();
       if (std::exchange(before, now) == now && sleeps) return;
       while (wires_.serve(kQuietTime)) {
       }
@@ -82,27 +82,27 @@ class Calibration {
       return host_.answered() && std::all_of(guests_.begin(), guests_.end(), answered) &&
              (!done || done());
     });
-    settle();
-    settled_ = master_->spent();
+    wait_until_idle();
+    cpu_time_at_idle_ = master_->cpu_time();
   }
 
   // Waits like finish(), and then records a sample for `step`: the processor time that the master
   // has spent since it was last idle, divided by `messages`.
   void measure(CostStep step, std::size_t messages, const std::function<bool()>& done = {}) {
-    const Duration before = settled_;
+    const Duration before = cpu_time_at_idle_;
     finish(done);
-    if (!counts_) return;
+    if (!is_measuring_) return;
     samples_[step][static_cast<std::uint32_t>(agents_.size())].push_back(
-        static_cast<double>((settled_ - before).ns) / static_cast<double>(messages));
+        static_cast<double>((cpu_time_at_idle_ - before).ns) / static_cast<double>(messages));
   }
 
   // Returns a predicate that becomes true once `counter` has grown by `more` from its present
   // value.
-  static std::function<bool()> grows(const std::size_t& counter, std::size_t more) {
+  static std::function<bool()> until_grown(const std::size_t& counter, std::size_t more) {
     return [&counter, goal = counter + more] { return counter >= goal; };
   }
 
-  std::function<bool()> updates_come(std::size_t count) {
+  std::function<bool()> until_updates(std::size_t count) {
     host_.updates().clear();
     return [this, count] { return host_.updates().size() >= count; };
   }
@@ -114,7 +114,7 @@ class Calibration {
         agents_.emplace_back(wires_, bodies_, arrivals_, static_cast<std::uint32_t>(agents_.size()))
             .connect();
       }
-      finish(grows(arrivals_.registrations, more));
+      finish(until_grown(arrivals_.registrations, more));
     }
   }
 
@@ -155,7 +155,7 @@ class Calibration {
 
   void serve_guests() {
     for (MockFramework& guest : guests_) guest.call(demand(1, 0));
-    measure(CostStep::RequestInVain, guests_.size());
+    measure(CostStep::RequestUnserved, guests_.size());
     for (MockFramework& guest : guests_) guest.call(demand(1, 1));
     measure(CostStep::RequestServed, guests_.size(), [&] {
       return std::none_of(guests_.begin(), guests_.end(),
@@ -198,7 +198,7 @@ class Calibration {
       watched_.push_back({tasks.back()->name, offer.agent});
       host_.call(launch_on({offer.id}, std::move(tasks)));
     }
-    measure(step, burst_, grows(arrivals_.tasks, burst_ * tasks_each));
+    measure(step, burst_, until_grown(arrivals_.tasks, burst_ * tasks_each));
   }
 
   void decline(std::size_t calls, std::size_t offers_each) {
@@ -231,9 +231,9 @@ class Calibration {
       agent.report(state);
       ++sent;
     }
-    measure(CostStep::Update, sent, updates_come(sent));
+    measure(CostStep::Update, sent, until_updates(sent));
     acknowledge();
-    measure(CostStep::Ack, sent, grows(arrivals_.acknowledgements, sent));
+    measure(CostStep::Ack, sent, until_grown(arrivals_.acknowledgements, sent));
   }
 
   void acknowledge() {
@@ -246,14 +246,14 @@ class Calibration {
 
   void reconcile() {
     for (const Reconcile::Claim& task : watched_) host_.call(Reconcile{{task}});
-    measure(CostStep::ReconcileOne, watched_.size(), updates_come(watched_.size()));
+    measure(CostStep::ReconcileOne, watched_.size(), until_updates(watched_.size()));
     for (auto first = watched_.begin(); first != watched_.end(); first += kManyItems) {
       host_.call(Reconcile{{first, first + kManyItems}});
     }
-    measure(CostStep::ReconcileMany, watched_.size() / kManyItems, updates_come(watched_.size()));
+    measure(CostStep::ReconcileMany, watched_.size() / kManyItems, until_updates(watched_.size()));
     const std::size_t all = burst_ * (1 + kManyItems);
     host_.call(Reconcile{});
-    measure(CostStep::ReconcileAll, all, updates_come(all));
+    measure(CostStep::ReconcileAll, all, until_updates(all));
   }
 
   void reregister_those_with(std::size_t tasks, CostStep step) {
@@ -264,7 +264,7 @@ class Calibration {
     for (MockAgent* const agent : chosen) agent->disconnect();
     finish({});
     for (MockAgent* const agent : chosen) agent->connect();
-    measure(step, chosen.size(), grows(arrivals_.registrations, chosen.size()));
+    measure(step, chosen.size(), until_grown(arrivals_.registrations, chosen.size()));
   }
 
   void reregister() {
@@ -276,16 +276,16 @@ class Calibration {
     for (const Reconcile::Claim& task : watched_) {
       host_.call(Kill{.task = task.task, .agent = task.agent});
     }
-    measure(CostStep::Kill, watched_.size(), grows(arrivals_.kills, watched_.size()));
+    measure(CostStep::Kill, watched_.size(), until_grown(arrivals_.kills, watched_.size()));
     watched_.clear();
     report_last_tasks(TaskState::Killed);
     for (MockAgent& agent : agents_) {
       while (agent.tasks() > 0) agent.report(TaskState::Killed);
     }
     const std::size_t rest = burst_ * (kManyItems - 1);
-    finish(updates_come(rest));
+    finish(until_updates(rest));
     acknowledge();
-    finish(grows(arrivals_.acknowledgements, rest));
+    finish(until_grown(arrivals_.acknowledgements, rest));
   }
 
   std::unique_ptr<MeasuredMaster> master_;
@@ -294,7 +294,7 @@ class Calibration {
   const Ref<Resources> size_ = make_ref(unwrap(parse_resources("cpus:1;mem:1024")));
   const Text payload_{unwrap(api::describe({.name = "task", .command = "sleep 1000"})).info};
   Bodies bodies_;
-  MasterWires wires_;
+  MasterConnections wires_;
   AgentArrivals arrivals_;
   std::deque<MockAgent> agents_;
   // The permanent framework, which is offered whole agents and launches the tasks.
@@ -304,8 +304,8 @@ class Calibration {
   // One task from each agent that has tasks. These tasks are reconciled and killed.
   std::vector<Reconcile::Claim> watched_;
   std::uint64_t launched_ = 0;
-  Duration settled_;  // The master's total processor time when it was last idle.
-  bool counts_ = false;
+  Duration cpu_time_at_idle_;  // The master's total processor time when it was last idle.
+  bool is_measuring_ = false;
 };
 
 }  // namespace

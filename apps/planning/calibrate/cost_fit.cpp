@@ -63,7 +63,7 @@ class CostFit {
     add("ack", line(Step::Ack));
     add_with_items("decline", Step::DeclineOne, Step::DeclineMany);
     add("kill", line(Step::Kill));
-    add("offers", {.base = mean(Step::RequestServed) - mean(Step::RequestInVain) - offer}, offer);
+    add("offers", {.base = mean(Step::RequestServed) - mean(Step::RequestUnserved) - offer}, offer);
     add_with_items("reconcile", Step::ReconcileOne, Step::ReconcileMany, forward);
     add("register_agent", line(Step::RegisterEmpty),
         (mean(Step::RegisterMany) - mean(Step::RegisterEmpty)) / kManyItems);

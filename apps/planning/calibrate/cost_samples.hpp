@@ -29,8 +29,8 @@ enum class CostStep : std::uint8_t {
   RegisterMany,
   RequestOne,
   RequestMany,
-  RequestInVain,  // Many frameworks each send one request, which leads to no offer.
-  RequestServed,  // Many frameworks each send one request, and each receives one offer.
+  RequestUnserved,  // Many frameworks each send one request, which leads to no offer.
+  RequestServed,    // Many frameworks each send one request, and each receives one offer.
   Revive,
   ReviveAlone,  // A single revive call, which causes its own run of the allocator.
   Subscribe,

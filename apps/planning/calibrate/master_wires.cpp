@@ -15,29 +15,29 @@
 namespace meseta::planning {
 
 Descriptor connect_to_loopback(std::uint16_t port) {
-  Descriptor made(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
-  if (made.get() < 0) return made;
+  Descriptor connection(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  if (connection.get() < 0) return connection;
   sockaddr_in address{};
   address.sin_family = AF_INET;
   address.sin_port = htons(port);
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  if (connect(made.get(), reinterpret_cast<sockaddr*>(&address), sizeof address) != 0)
+  if (connect(connection.get(), reinterpret_cast<sockaddr*>(&address), sizeof address) != 0)
     return Descriptor();
-  return made;
+  return connection;
 }
 
-MasterWires::MasterWires(std::uint16_t port, std::function<bool()> interrupted)
+MasterConnections::MasterConnections(std::uint16_t port, std::function<bool()> interrupted)
     : port_(port), interrupted_(std::move(interrupted)), epoll_(epoll_create1(EPOLL_CLOEXEC)) {}
 
-MasterWires::Id MasterWires::open(Reader reader) {
-  Id id = wires_.size();
+MasterConnections::Id MasterConnections::open(Reader reader) {
+  Id id = connections_.size();
   if (closed_.empty()) {
-    wires_.emplace_back();
+    connections_.emplace_back();
   } else {
     id = closed_.back();
     closed_.pop_back();
   }
-  Wire& wire = wires_[id];
+  Connection& wire = connections_[id];
   wire.reader = std::move(reader);
   if (error_) return id;
   wire.socket = connect_to_loopback(port_);
@@ -55,22 +55,22 @@ MasterWires::Id MasterWires::open(Reader reader) {
   return id;
 }
 
-void MasterWires::write(Id id, std::string_view bytes) {
-  if (wires_[id].unsent.empty()) writing_.push_back(id);
-  wires_[id].unsent += bytes;
+void MasterConnections::write(Id id, std::string_view bytes) {
+  if (connections_[id].unsent.empty()) writing_.push_back(id);
+  connections_[id].unsent += bytes;
 }
 
-void MasterWires::close(Id id) {
-  wires_[id] = Wire();
+void MasterConnections::close(Id id) {
+  connections_[id] = Connection();
   closed_.push_back(id);
 }
 
-void MasterWires::flush() {
+void MasterConnections::flush() {
   std::erase_if(writing_, [this](Id id) {
-    std::string& unsent = wires_[id].unsent;
+    std::string& unsent = connections_[id].unsent;
     if (unsent.empty()) return true;
-    const ssize_t sent =
-        send(wires_[id].socket.get(), unsent.data(), unsent.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+    const ssize_t sent = send(connections_[id].socket.get(), unsent.data(), unsent.size(),
+                              MSG_NOSIGNAL | MSG_DONTWAIT);
     if (sent > 0) unsent.erase(0, static_cast<std::size_t>(sent));
     if (sent < 0 && errno != EAGAIN) {
       fail(std::string("cannot send to the master: ") + std::strerror(errno));
@@ -79,7 +79,7 @@ void MasterWires::flush() {
   });
 }
 
-void MasterWires::receive(Wire& wire) {
+void MasterConnections::receive(Connection& wire) {
   std::array<char, 1U << 16U> part;
   const ssize_t size = recv(wire.socket.get(), part.data(), part.size(), MSG_DONTWAIT);
   if (size < 0 && errno == EAGAIN) return;
@@ -94,20 +94,21 @@ void MasterWires::receive(Wire& wire) {
   wire.unread.erase(0, wire.unread.size() - left.size());
 }
 
-bool MasterWires::serve(Duration wait) {
+bool MasterConnections::serve(Duration wait) {
   if (interrupted_ && interrupted_()) fail("interrupted");
   if (error_) return false;
   flush();
   std::array<epoll_event, 256> events;
   const int wait_ms = writing_.empty() ? static_cast<int>(wait / milliseconds(1)) : 1;
   const int ready = epoll_wait(epoll_.get(), events.data(), events.size(), wait_ms);
-  for (int i = 0; i < ready; ++i) receive(wires_[events[static_cast<std::size_t>(i)].data.u64]);
+  for (int i = 0; i < ready; ++i)
+    receive(connections_[events[static_cast<std::size_t>(i)].data.u64]);
   return ready > 0;
 }
 
 // The timeout applies to the whole wait and does not restart when data arrives, because heartbeats
 // arrive even if nothing makes progress.
-void MasterWires::serve_until(const std::string& what, const std::function<bool()>& done) {
+void MasterConnections::serve_until(const std::string& what, const std::function<bool()>& done) {
   const Stopwatch watch;
   while (!error_ && !(writing_.empty() && done())) {
     serve(milliseconds(100));
@@ -115,7 +116,7 @@ void MasterWires::serve_until(const std::string& what, const std::function<bool(
   }
 }
 
-void MasterWires::fail(const std::string& why) {
+void MasterConnections::fail(const std::string& why) {
   if (!error_) error_ = Refusal{why};
 }
 

@@ -1,4 +1,5 @@
-// MasterWires holds the connections from mock agents and frameworks to one master on this machine.
+// MasterConnections holds the connections from mock agents and frameworks to one master on this
+// machine.
 //
 // Written data is buffered, and the next serve() sends all of it at once. The master therefore
 // receives messages faster than it can handle them, as a saturated master does.
@@ -26,7 +27,7 @@ namespace meseta::planning {
 // invalid descriptor and sets errno.
 [[nodiscard]] Descriptor connect_to_loopback(std::uint16_t port);
 
-class MasterWires {
+class MasterConnections {
  public:
   using Id = std::size_t;
   // A Reader is called with all received bytes that have not been consumed yet. It returns the
@@ -34,13 +35,13 @@ class MasterWires {
   using Reader = std::function<std::size_t(std::string_view)>;
 
   // If `interrupted` returns true, any wait ends with an error.
-  explicit MasterWires(std::uint16_t port, std::function<bool()> interrupted = {});
+  explicit MasterConnections(std::uint16_t port, std::function<bool()> interrupted = {});
 
   [[nodiscard]] Id open(Reader reader);
   void write(Id id, std::string_view bytes);
   // Allows the master to close this connection from now on, without causing an error.
-  void expect_end(Id id) { wires_[id].may_end = true; }
-  [[nodiscard]] bool ended(Id id) const { return wires_[id].socket.get() < 0; }
+  void expect_end(Id id) { connections_[id].may_end = true; }
+  [[nodiscard]] bool ended(Id id) const { return connections_[id].socket.get() < 0; }
   void close(Id id);
 
   // Sends the buffered data, and then waits at most `wait` for incoming data. Returns false if
@@ -54,7 +55,7 @@ class MasterWires {
   [[nodiscard]] const std::optional<Refusal>& error() const { return error_; }
 
  private:
-  struct Wire {
+  struct Connection {
     Descriptor socket;
     Reader reader;
     std::string unsent;
@@ -63,12 +64,12 @@ class MasterWires {
   };
 
   void flush();
-  void receive(Wire& wire);
+  void receive(Connection& wire);
 
   std::uint16_t port_;
   std::function<bool()> interrupted_;
   Descriptor epoll_;
-  std::deque<Wire> wires_;
+  std::deque<Connection> connections_;
   std::vector<Id> closed_;   // The ids of closed connections, which open() reuses.
   std::vector<Id> writing_;  // The connections that have unsent bytes.
   std::optional<Refusal> error_;

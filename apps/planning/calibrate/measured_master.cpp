@@ -26,7 +26,7 @@ Result<std::unique_ptr<MeasuredMaster>> MeasuredMaster::start() {
   std::unique_ptr<MeasuredMaster> master(new MeasuredMaster(*std::move(folder)));
   TRY(master->spawn());
   TRY(master->read_port());
-  if (master->spent() == Duration{}) {
+  if (master->cpu_time() == Duration{}) {
     return refuse(
         "/proc/PID/task/PID/schedstat has no processor time; expected a kernel with "
         "CONFIG_SCHED_INFO");
@@ -95,14 +95,14 @@ std::string MeasuredMaster::thread_file(const char* name) const {
   return read_file("/proc/" + pid + "/task/" + pid + "/" + name).value_or("");
 }
 
-Duration MeasuredMaster::spent() const {
+Duration MeasuredMaster::cpu_time() const {
   const std::string text = thread_file("schedstat");
   Duration time;
   std::from_chars(text.data(), text.data() + text.size(), time.ns);
   return time;
 }
 
-bool MeasuredMaster::sleeps() const {
+bool MeasuredMaster::is_sleeping() const {
   const auto stat = parse_process_stat(thread_file("stat"));
   return stat && stat->state == 'S';
 }

@@ -26,8 +26,8 @@ class MeasuredMaster {
 
   // Returns the processor time that the master's main thread, which makes the decisions, has used
   // in user space and in the kernel. The value is exact while that thread sleeps.
-  [[nodiscard]] Duration spent() const;
-  [[nodiscard]] bool sleeps() const;
+  [[nodiscard]] Duration cpu_time() const;
+  [[nodiscard]] bool is_sleeping() const;
 
  private:
   explicit MeasuredMaster(std::unique_ptr<TemporaryFolder> folder) : folder_(std::move(folder)) {}

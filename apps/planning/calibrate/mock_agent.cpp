@@ -18,7 +18,7 @@ constexpr char kMessageFrame = 'm';
 
 }  // namespace
 
-MockAgent::MockAgent(MasterWires& wires, Bodies& bodies, AgentArrivals& arrivals,
+MockAgent::MockAgent(MasterConnections& wires, Bodies& bodies, AgentArrivals& arrivals,
                      std::uint32_t index)
     : wires_(wires),
       bodies_(bodies),
@@ -32,15 +32,16 @@ MockAgent::MockAgent(MasterWires& wires, Bodies& bodies, AgentArrivals& arrivals
 
 void MockAgent::connect() {
   upgraded_ = false;
-  wire_ = wires_.open([this](std::string_view bytes) {
+  connection_ = wires_.open([this](std::string_view bytes) {
     return upgraded_ ? read_frame(bytes) : read_upgrade(bytes);
   });
-  wires_.write(wire_, "GET /peer?process=" + info_->hostname.str() + "&version=" + peer_version() +
-                          " HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: Upgrade\r\n"
-                          "Upgrade: meseta\r\n\r\n");
+  wires_.write(connection_, "GET /peer?process=" + info_->hostname.str() +
+                                "&version=" + peer_version() +
+                                " HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: Upgrade\r\n"
+                                "Upgrade: meseta\r\n\r\n");
 }
 
-void MockAgent::disconnect() { wires_.close(wire_); }
+void MockAgent::disconnect() { wires_.close(connection_); }
 
 std::size_t MockAgent::read_upgrade(std::string_view bytes) {
   constexpr std::string_view kEndOfHead = "\r\n\r\n";
@@ -107,7 +108,7 @@ void MockAgent::send(const Body& message) {
   std::string size;
   for (std::size_t i = 0; i < kFrameSizeBytes; ++i)
     size += static_cast<char>(frame.size() >> (8 * i));
-  wires_.write(wire_, size + frame);
+  wires_.write(connection_, size + frame);
 }
 
 }  // namespace meseta::planning

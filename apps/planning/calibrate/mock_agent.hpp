@@ -24,7 +24,7 @@ struct AgentArrivals {
 
 class MockAgent {
  public:
-  MockAgent(MasterWires& wires, Bodies& bodies, AgentArrivals& arrivals, std::uint32_t index);
+  MockAgent(MasterConnections& wires, Bodies& bodies, AgentArrivals& arrivals, std::uint32_t index);
   MockAgent(const MockAgent&) = delete;
   MockAgent& operator=(const MockAgent&) = delete;
 
@@ -43,11 +43,11 @@ class MockAgent {
   [[nodiscard]] std::size_t read_frame(std::string_view bytes);
   void send(const Body& message);
 
-  MasterWires& wires_;
+  MasterConnections& wires_;
   Bodies& bodies_;
   AgentArrivals& arrivals_;
   Ref<AgentInfo> info_;
-  MasterWires::Id wire_ = 0;
+  MasterConnections::Id connection_ = 0;
   bool upgraded_ = false;
   AgentRegistered identity_;
   std::vector<RunTask> tasks_;

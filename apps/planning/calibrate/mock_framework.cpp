@@ -17,7 +17,7 @@ constexpr std::size_t kEventBytesMax = 64U << 20U;
 
 }  // namespace
 
-MockFramework::MockFramework(MasterWires& wires, Bodies& bodies, Options options)
+MockFramework::MockFramework(MasterConnections& wires, Bodies& bodies, Options options)
     : wires_(wires),
       bodies_(bodies),
       events_(wires.open([this](std::string_view bytes) {
@@ -43,7 +43,7 @@ MockFramework::~MockFramework() {
   wires_.close(calls_);
 }
 
-MasterWires::Id MockFramework::open_for_calls() {
+MasterConnections::Id MockFramework::open_for_calls() {
   const auto id = wires_.open([this](std::string_view bytes) { return read_response(bytes); });
   wires_.expect_end(id);  // The master closes a connection that has been idle for a few minutes.
   return id;
@@ -109,8 +109,8 @@ std::size_t MockFramework::read_chunk(std::string_view bytes) {
 void MockFramework::read_event(std::string_view record) {
   const auto event = codec_.read(record);
   if (!event) return wires_.fail("invalid event from the master: " + event.error().message);
-  if (const auto* const made = std::get_if<Offers>(&*event)) {
-    offers_.insert(offers_.end(), made->offers.begin(), made->offers.end());
+  if (const auto* const batch = std::get_if<Offers>(&*event)) {
+    offers_.insert(offers_.end(), batch->offers.begin(), batch->offers.end());
   } else if (const auto* const update = std::get_if<UpdateForward>(&*event)) {
     const StatusUpdate& status = updates_.emplace_back(update->status);
     if (!is_terminal(status.state) || status.state == TaskState::Killed) return;

@@ -26,7 +26,7 @@ class MockFramework {
   };
 
   // Connects to the master and sends the subscribe call.
-  MockFramework(MasterWires& wires, Bodies& bodies, Options options);
+  MockFramework(MasterConnections& wires, Bodies& bodies, Options options);
   ~MockFramework();
   MockFramework(const MockFramework&) = delete;
   MockFramework& operator=(const MockFramework&) = delete;
@@ -47,7 +47,7 @@ class MockFramework {
   [[nodiscard]] std::size_t heartbeats() const { return heartbeats_; }
 
  private:
-  [[nodiscard]] MasterWires::Id open_for_calls();
+  [[nodiscard]] MasterConnections::Id open_for_calls();
   [[nodiscard]] std::string request(const std::string& body) const;
   void post(const Body& message);
   [[nodiscard]] std::size_t read_response(std::string_view bytes);
@@ -55,10 +55,10 @@ class MockFramework {
   [[nodiscard]] std::size_t read_chunk(std::string_view bytes);
   void read_event(std::string_view record);
 
-  MasterWires& wires_;
+  MasterConnections& wires_;
   Bodies& bodies_;
-  MasterWires::Id events_;
-  MasterWires::Id calls_;
+  MasterConnections::Id events_;
+  MasterConnections::Id calls_;
   api::FrameworkCodec codec_;
   std::string head_;  // The request line and the headers that all requests share.
   // The Mesos-Stream-Id header line. It is empty until the master has sent the id.

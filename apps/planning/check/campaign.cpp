@@ -12,10 +12,10 @@ namespace meseta::planning {
 
 namespace {
 
-// Among the seeds that did not fail, one in kAloneOfOthers runs once more in a fresh process.
-constexpr std::uint64_t kAloneOfOthers = 100;
-// The index in `seats_` of the worker that runs each trial in a fresh process.
-constexpr std::size_t kAlone = 0;
+// Among the seeds that did not fail, one in kFreshRerunPeriod runs once more in a fresh process.
+constexpr std::uint64_t kFreshRerunPeriod = 100;
+// The index in `slots_` of the worker that runs each trial in a fresh process.
+constexpr std::size_t kFreshProcessSlot = 0;
 
 // The target duration of a batch of seeds. It is long compared with the time for sending the
 // request and the results.
@@ -34,9 +34,9 @@ Result<void> Campaign::run() {
   next_seed_ = options_.first_seed;
   // There are at least two ordinary workers even if `jobs` is 1, because the second run of a seed
   // must be in a different process than the first run.
-  seats_.resize(1 + std::max<std::size_t>(options_.jobs, 2));
+  slots_.resize(1 + std::max<std::size_t>(options_.jobs, 2));
   for (;;) {
-    TRY(begin_some());
+    TRY(start_tasks());
     if (busy_ == 0) return {};
     wait();
     if (options_.progress) options_.progress(*this);
@@ -48,19 +48,19 @@ std::uint64_t Campaign::seeds_excused_from(const std::string& goal) const {
   return found == excused_seeds_.end() ? 0 : found->second;
 }
 
-bool Campaign::more_seeds() const {
+bool Campaign::has_more_seeds() const {
   if (options_.fail_fast && !(failed_.empty() && crashes_.empty())) return false;
   return next_seed_ <= options_.last_seed &&
          (!options_.lasts || since_.elapsed() < *options_.lasts);
 }
 
-Result<void> Campaign::begin_some() {
+Result<void> Campaign::start_tasks() {
   // Continue the seeds that have already started before starting new seeds, so that few seeds are
   // unfinished at any time.
   for (const bool new_seeds : {false, true}) {
-    for (std::size_t seat = 0; seat < seats_.size() && busy_ < options_.jobs; ++seat) {
-      if (seats_[seat].worker && seats_[seat].worker->busy()) continue;
-      auto task = new_seeds ? next_seeds(seat) : open_round(seat);
+    for (std::size_t seat = 0; seat < slots_.size() && busy_ < options_.jobs; ++seat) {
+      if (slots_[seat].worker && slots_[seat].worker->busy()) continue;
+      auto task = new_seeds ? next_seeds(seat) : next_waiting_task(seat);
       if (!task) continue;
       TRY(begin(seat, std::move(*task)));
     }
@@ -68,9 +68,9 @@ Result<void> Campaign::begin_some() {
   return {};
 }
 
-std::optional<Campaign::Task> Campaign::open_round(std::size_t seat) {
+std::optional<Campaign::Task> Campaign::next_waiting_task(std::size_t seat) {
   const auto open = std::find_if(waiting_.begin(), waiting_.end(), [&](const Task& task) {
-    return task.apart == (seat == kAlone) && task.not_by != seat;
+    return task.own_process == (seat == kFreshProcessSlot) && task.previous_slot != seat;
   });
   if (open == waiting_.end()) return std::nullopt;
   Task task = std::move(*open);
@@ -79,7 +79,7 @@ std::optional<Campaign::Task> Campaign::open_round(std::size_t seat) {
 }
 
 std::optional<Campaign::Task> Campaign::next_seeds(std::size_t seat) {
-  if (seat == kAlone || !more_seeds()) return std::nullopt;
+  if (seat == kFreshProcessSlot || !has_more_seeds()) return std::nullopt;
   // Make the batches smaller near the end, so that the last seeds are spread over all workers.
   const std::uint64_t share = (options_.last_seed - next_seed_) / (4 * options_.jobs) + 1;
   Task task;
@@ -89,7 +89,7 @@ std::optional<Campaign::Task> Campaign::next_seeds(std::size_t seat) {
 }
 
 Result<void> Campaign::begin(std::size_t seat, Task task) {
-  Seat& taken = seats_[seat];
+  WorkerSlot& taken = slots_[seat];
   if (!taken.worker || taken.worker->crashed()) {
     auto worker = Worker::start();
     TRY(worker);
@@ -98,7 +98,7 @@ Result<void> Campaign::begin(std::size_t seat, Task task) {
   taken.task = std::move(task);
   taken.since = Stopwatch();
   options_.request.recorded = taken.task.round >= Round::Recorded;
-  options_.request.apart = taken.task.apart;
+  options_.request.apart = taken.task.own_process;
   std::vector<Turn> turns;
   for (const Trial& trial : taken.task.trials) {
     turns.push_back({.seed = trial.seed, .known = {}});
@@ -114,31 +114,31 @@ Result<void> Campaign::begin(std::size_t seat, Task task) {
 
 void Campaign::wait() {
   std::vector<pollfd> ready;
-  for (const Seat& seat : seats_) {
+  for (const WorkerSlot& seat : slots_) {
     const bool busy = seat.worker && seat.worker->busy();
     ready.push_back({busy ? seat.worker->descriptor() : -1, POLLIN, 0});
   }
   poll(ready.data(), ready.size(), 500);
-  for (std::size_t seat = 0; seat < seats_.size(); ++seat) {
+  for (std::size_t seat = 0; seat < slots_.size(); ++seat) {
     if (ready[seat].fd < 0) continue;
-    if (auto trials = seats_[seat].worker->read()) finish(seat, std::move(*trials));
+    if (auto trials = slots_[seat].worker->read()) finish(seat, std::move(*trials));
   }
 }
 
 void Campaign::finish(std::size_t seat, std::vector<Trial> trials) {
   --busy_;
-  Task task = std::move(seats_[seat].task);
+  Task task = std::move(slots_[seat].task);
   if (trials.size() < task.trials.size())
     return run_one_by_one(std::move(task), std::move(trials.front()));
   if (trials.front().digest.empty()) explain_crash(trials.front().seed);
   switch (task.round) {
     case Round::First: {
-      const Duration took = seats_[seat].since.elapsed();
+      const Duration took = slots_[seat].since.elapsed();
       if (took < kBatchTime / 2) batch_ = std::min(2 * trials.size(), kBatchMax);
       if (took > kBatchTime) batch_ = std::max<std::uint64_t>(trials.size() / 2, 1);
       std::reverse(trials.begin(), trials.end());
       return waiting_.push_back(
-          {.round = Round::Second, .trials = std::move(trials), .not_by = seat});
+          {.round = Round::Second, .trials = std::move(trials), .previous_slot = seat});
     }
     case Round::Second:
     case Round::Alone:
@@ -149,7 +149,7 @@ void Campaign::finish(std::size_t seat, std::vector<Trial> trials) {
     case Round::Recorded:
       return waiting_.push_back({.round = Round::Compared,
                                  .trials = std::move(task.trials),
-                                 .not_by = seat,
+                                 .previous_slot = seat,
                                  .history = std::move(trials.front().history)});
     case Round::Compared:
       return compare(std::move(task), trials.front());
@@ -161,7 +161,7 @@ void Campaign::run_one_by_one(Task task, Trial crash) {
   crash.seed = first;
   crashes_.emplace(last, std::move(crash));
   for (Trial& trial : task.trials) {
-    Task one{.round = task.round, .not_by = task.not_by};
+    Task one{.round = task.round, .previous_slot = task.previous_slot};
     one.trials.push_back(std::move(trial));
     waiting_.push_back(std::move(one));
   }
@@ -175,15 +175,15 @@ void Campaign::explain_crash(std::uint64_t seed) {
 }
 
 void Campaign::judge(Trial first, const Trial& other, Round round) {
-  if (first.digest != other.digest) return differ(std::move(first), other, round);
-  const bool again = !first.failures.empty() || first.seed % kAloneOfOthers == 1;
+  if (first.digest != other.digest) return record_difference(std::move(first), other, round);
+  const bool again = !first.failures.empty() || first.seed % kFreshRerunPeriod == 1;
   if (round == Round::Alone || !again) return conclude(std::move(first));
-  Task alone{.round = Round::Alone, .apart = true};
+  Task alone{.round = Round::Alone, .own_process = true};
   alone.trials.push_back(std::move(first));
   waiting_.push_back(std::move(alone));
 }
 
-void Campaign::differ(Trial first, const Trial& other, Round round) {
+void Campaign::record_difference(Trial first, const Trial& other, Round round) {
   // An empty digest means that the process crashed in that run.
   if (first.digest.empty() || other.digest.empty()) {
     if (other.digest.empty()) {
@@ -196,7 +196,7 @@ void Campaign::differ(Trial first, const Trial& other, Round round) {
   const char* const where =
       round == Round::Alone ? "in a process of its own" : "in another process";
   first.failures.insert(first.failures.begin(), difference(first, other, where));
-  Task recorded{.round = Round::Recorded, .apart = round == Round::Alone};
+  Task recorded{.round = Round::Recorded, .own_process = round == Round::Alone};
   recorded.trials.push_back(std::move(first));
   waiting_.push_back(std::move(recorded));
 }

@@ -82,28 +82,28 @@ class Campaign {
     // The seeds to run, with their results from the first round once it has ended. In rounds after
     // the second, there is only one entry.
     std::vector<Trial> trials;
-    bool apart = false;  // True if the trial must run in a fresh process of its own.
-    // The index in `seats_` of the worker that ran the previous round. That worker must not run
+    bool own_process = false;  // True if the trial must run in a fresh process of its own.
+    // The index in `slots_` of the worker that ran the previous round. That worker must not run
     // this round.
-    std::size_t not_by = SIZE_MAX;
+    std::size_t previous_slot = SIZE_MAX;
     std::string history;  // The event history that was recorded in Round::Recorded.
   };
-  struct Seat {
+  struct WorkerSlot {
     std::unique_ptr<Worker> worker;
     Task task;
     Stopwatch since;
   };
 
-  [[nodiscard]] Result<void> begin_some();
+  [[nodiscard]] Result<void> start_tasks();
   [[nodiscard]] Result<void> begin(std::size_t seat, Task task);
-  [[nodiscard]] std::optional<Task> open_round(std::size_t seat);
+  [[nodiscard]] std::optional<Task> next_waiting_task(std::size_t seat);
   [[nodiscard]] std::optional<Task> next_seeds(std::size_t seat);
-  [[nodiscard]] bool more_seeds() const;
+  [[nodiscard]] bool has_more_seeds() const;
   void wait();
   void finish(std::size_t seat, std::vector<Trial> trials);
   void run_one_by_one(Task task, Trial crash);
   void judge(Trial first, const Trial& other, Round round);
-  void differ(Trial first, const Trial& other, Round round);
+  void record_difference(Trial first, const Trial& other, Round round);
   void compare(Task task, const Trial& other);
   void conclude(Trial trial);
   void explain_crash(std::uint64_t seed);
@@ -112,7 +112,7 @@ class Campaign {
   Stopwatch since_;
   // The slots for worker processes. The worker in the first slot runs each trial in a fresh
   // process.
-  std::vector<Seat> seats_;
+  std::vector<WorkerSlot> slots_;
   // The tasks of the second and later rounds that are waiting for a worker.
   std::deque<Task> waiting_;
   std::uint64_t next_seed_ = 0;

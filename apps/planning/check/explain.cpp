@@ -11,12 +11,12 @@ namespace meseta::planning {
 
 namespace {
 
-constexpr Duration kShrinkingLasts = seconds(60);
+constexpr Duration kShrinkTimeMax = seconds(60);
 // The maximum number of failures whose scenario is shrunk. Further failures are reported with the
 // original scenario.
 constexpr std::size_t kShrunkMax = 3;
 
-Verdict::Failure as_found(const CheckPlan& plan, const Trial& trial) {
+Verdict::Failure unshrunk_failure(const CheckPlan& plan, const Trial& trial) {
   return {.seed = trial.seed,
           .what = trial.failures.front(),
           .again = check_command_for(plan.scenario_path, scenario_flags(plan),
@@ -27,12 +27,12 @@ Verdict::Failure as_found(const CheckPlan& plan, const Trial& trial) {
 // Shrinks the scenario of the failed trial, writes it to a file, and returns a description of the
 // failure. If either step fails, the description refers to the original scenario.
 Verdict::Failure explain(const CheckPlan& plan, const Trial& trial, const Warn& warn) {
-  Verdict::Failure failure = as_found(plan, trial);
+  Verdict::Failure failure = unshrunk_failure(plan, trial);
   const auto shrunk = shrink({.path = plan.scenario_path,
                               .overrides = plan.overrides,
                               .kinds = plan.campaign.request.kinds,
                               .trial = trial},
-                             kShrinkingLasts);
+                             kShrinkTimeMax);
   // Some failures, such as differing digests, cannot be shrunk. They are reported with their seed
   // only.
   if (!shrunk) return failure;
@@ -63,7 +63,7 @@ Verdict::Failure explain(const CheckPlan& plan, const Trial& trial, const Warn& 
 
 // Describes a crash that occurs only when the seeds from `crash.seed` to `last` all run in one
 // process.
-Verdict::Failure crash_of_several(const CheckPlan& plan, const Trial& crash, std::uint64_t last) {
+Verdict::Failure multi_seed_crash(const CheckPlan& plan, const Trial& crash, std::uint64_t last) {
   const std::string seeds = std::to_string(crash.seed) + ".." + std::to_string(last);
   return {.seed = crash.seed,
           .what = "only with all seeds " + seeds + " in one process: " + crash.failures.front(),
@@ -78,10 +78,10 @@ std::vector<Verdict::Failure> explain_failures(const CheckPlan& plan, const Camp
   std::vector<Verdict::Failure> failures;
   for (const auto& [seed, trial] : campaign.failed()) {
     const bool shrinks = !plan.campaign.fail_fast && failures.size() < kShrunkMax;
-    failures.push_back(shrinks ? explain(plan, trial, warn) : as_found(plan, trial));
+    failures.push_back(shrinks ? explain(plan, trial, warn) : unshrunk_failure(plan, trial));
   }
   for (const auto& [last, crash] : campaign.crashes()) {
-    failures.push_back(crash_of_several(plan, crash, last));
+    failures.push_back(multi_seed_crash(plan, crash, last));
   }
   return failures;
 }

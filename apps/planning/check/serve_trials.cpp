@@ -38,7 +38,7 @@ bool serve(TrialRequest& request, const std::vector<Turn>& turns) {
 
 // Runs the trials in a child process. Returns false if the child fails. This worker then exits too,
 // which tells the campaign about the failure.
-bool serve_apart(TrialRequest& request, const std::vector<Turn>& turns) {
+bool serve_in_child(TrialRequest& request, const std::vector<Turn>& turns) {
   const pid_t child = fork();
   if (child == 0) {
     // If the trial takes too long, the worker is killed, and this child must end with it.
@@ -68,7 +68,7 @@ int serve_trials() {
     TrialRequest request;
     std::vector<Turn> turns;
     if (!decode_frame(*payload, request, turns)) return 1;
-    if (!(request.apart ? serve_apart(request, turns) : serve(request, turns))) return 1;
+    if (!(request.apart ? serve_in_child(request, turns) : serve(request, turns))) return 1;
   }
   return 0;
 }

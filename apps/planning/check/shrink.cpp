@@ -19,7 +19,7 @@ namespace meseta::planning {
 namespace {
 
 // Returns true if every fault is healed by the end of the scenario's duration.
-bool all_heals(const Scenario& scenario) {
+bool all_faults_heal(const Scenario& scenario) {
   return std::all_of(scenario.faults.begin(), scenario.faults.end(), [&](const FaultSpec& fault) {
     const bool at_once = fault_kind(fault.kind).heals == FaultKind::Heals::AtOnce;
     return (at_once || fault.heal) &&
@@ -29,7 +29,7 @@ bool all_heals(const Scenario& scenario) {
 
 // Returns the failure message without the words that contain a digit, such as task names and times.
 // Two failures with the same result count as the same kind of failure.
-std::string nature(const std::string& failure) {
+std::string failure_signature(const std::string& failure) {
   std::string words;
   for (std::size_t at = 0; at < failure.size();) {
     const std::size_t end = std::min(failure.find(' ', at), failure.size());
@@ -45,13 +45,15 @@ std::string nature(const std::string& failure) {
 class Shrinker {
  public:
   Shrinker(const Culprit& culprit, Duration lasts)
-      : culprit_(culprit), nature_(nature(culprit.trial.failures.front())), lasts_(lasts) {}
+      : culprit_(culprit),
+        signature_(failure_signature(culprit.trial.failures.front())),
+        time_max_(lasts) {}
 
   Result<Shrunk> run() {
     auto root = whole_scenario();
     if (!root) return tl::unexpected(root.error());
     const auto whole = parse(*root);
-    heals_ = whole && all_heals(*whole);
+    heals_ = whole && all_faults_heal(*whole);
     if (!fails(*root, false)) {
       return refuse("the failure did not occur again: " + culprit_.trial.failures.front());
     }
@@ -60,7 +62,7 @@ class Shrinker {
     YamlNode& part = culprit_.trial.only_misses_goals ? value_at(*root, "faults") : *root;
     reduce(
         part, [&](const YamlNode&) { return fails(*root, false); },
-        [this] { return since_.elapsed() > lasts_; });
+        [this] { return since_.elapsed() > time_max_; });
     set_seed(*root, culprit_.trial.seed);
     if (!fails(*root, true)) return refuse("the failure does not occur in each run");
     return Shrunk{.yaml = yaml_text(*root), .trial = std::move(last_), .tried = tried_};
@@ -89,28 +91,28 @@ class Shrinker {
     return parse_scenario(yaml_text(root), culprit_.path, {}, files_);
   }
 
-  bool fails(const YamlNode& root, bool told) {
+  bool fails(const YamlNode& root, bool with_events) {
     auto scenario = parse(root);
     if (!scenario || !scenario->duration || !parse_goals(*scenario)) return false;
     // Reject a candidate that leaves a fault unhealed if the original scenario healed all faults.
     // Such a fault could cause the same failure for a different reason.
-    if (heals_ && !all_heals(*scenario)) return false;
+    if (heals_ && !all_faults_heal(*scenario)) return false;
     if (!worker_ || worker_->crashed()) {
       auto worker = Worker::start();
       if (!worker) return false;
       worker_ = std::move(*worker);
     }
     ++tried_;
-    worker_->ask({.scenario = std::move(*scenario), .kinds = {}, .told = told},
+    worker_->ask({.scenario = std::move(*scenario), .kinds = {}, .told = with_events},
                  {{.seed = culprit_.trial.seed, .known = {}}},
-                 told ? lasts_ : lasts_ - since_.elapsed());
+                 with_events ? time_max_ : time_max_ - since_.elapsed());
     last_ = std::move(worker_->wait().front());
-    return !last_.failures.empty() && nature(last_.failures.front()) == nature_;
+    return !last_.failures.empty() && failure_signature(last_.failures.front()) == signature_;
   }
 
   const Culprit& culprit_;
-  std::string nature_;
-  Duration lasts_;
+  std::string signature_;
+  Duration time_max_;
   Stopwatch since_;
   DiskFiles files_;
   std::unique_ptr<Worker> worker_;

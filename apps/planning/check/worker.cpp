@@ -38,7 +38,7 @@ struct Pipe {
   ~Pipe() { close(); }
 };
 
-std::string end_of(int file) {
+std::string read_tail(int file) {
   const off_t size = lseek(file, 0, SEEK_END);
   std::string text(
       std::min<std::size_t>(static_cast<std::size_t>(std::max<off_t>(size, 0)), kErrorsMax), '\0');
@@ -128,7 +128,7 @@ Worker::~Worker() {
 }
 
 void Worker::ask(const TrialRequest& request, const std::vector<Turn>& turns, Duration max) {
-  asked_ = turns.front().seed;
+  first_seed_ = turns.front().seed;
   since_ = Stopwatch();
   max_ = max;
   // A write error is ignored here. It means that the worker has crashed, which read() reports.
@@ -165,18 +165,19 @@ std::optional<std::vector<Trial>> Worker::take_answers() {
   std::vector<Trial> trials;
   if (!decode_frame(*payload, trials)) return fail("the process sent an invalid answer");
   bytes_.clear();
-  asked_.reset();
+  first_seed_.reset();
   return trials;
 }
 
 std::vector<Trial> Worker::fail(const std::string& how) {
   crashed_ = true;
-  Trial trial{.seed = asked_.value_or(0), .failures = {how}, .last_events = end_of(errors_)};
+  Trial trial{
+      .seed = first_seed_.value_or(0), .failures = {how}, .last_events = read_tail(errors_)};
   // The first line of the worker's stderr names the CHECK that failed.
   if (!trial.last_events.empty()) {
     trial.failures.front() += ": " + trial.last_events.substr(0, trial.last_events.find('\n'));
   }
-  asked_.reset();
+  first_seed_.reset();
   return {std::move(trial)};
 }
 

@@ -52,7 +52,7 @@ class Worker {
   // Asks the worker to run one trial for each entry of `turns`, in order, and returns without
   // waiting. The worker must not be busy.
   void ask(const TrialRequest& request, const std::vector<Turn>& turns, Duration max = kTrialMax);
-  [[nodiscard]] bool busy() const { return asked_.has_value(); }
+  [[nodiscard]] bool busy() const { return first_seed_.has_value(); }
   // Returns a file descriptor that becomes readable when read() should be called.
   [[nodiscard]] int descriptor() const { return answers_; }
   // Returns the results if all trials have ended, and otherwise nullopt. Does not block. If the
@@ -76,7 +76,7 @@ class Worker {
   int errors_;
   std::string bytes_;
   // The first seed of the current request. It has no value while the worker is idle.
-  std::optional<std::uint64_t> asked_;
+  std::optional<std::uint64_t> first_seed_;
   Stopwatch since_;
   Duration max_;
   bool crashed_ = false;

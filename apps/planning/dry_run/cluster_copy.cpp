@@ -14,7 +14,7 @@ constexpr Duration kLossNoticed = seconds(3);
 constexpr Duration kShortestRun = seconds(10);
 // The time without progress after which a run counts as stuck. It is longer than the policy's pause
 // between two attempts.
-constexpr Duration kStandstill = seconds(90);
+constexpr Duration kStallTime = seconds(90);
 
 class IdealHost final : public services::Host {
  public:
@@ -26,9 +26,9 @@ class IdealHost final : public services::Host {
     return Text(service.terms.job ? kIdealJob : "");
   }
   services::Payloads payloads(const services::InstanceFacts& facts) override {
-    services::Payloads made = Host::payloads(facts);
-    made.companions.assign(facts.task.before.size(), Text(kIdealStep));
-    return made;
+    services::Payloads result = Host::payloads(facts);
+    result.companions.assign(facts.task.before.size(), Text(kIdealStep));
+    return result;
   }
   bool refill(const services::InstanceFacts&, std::uint64_t) override { return true; }
   [[nodiscard]] bool master_preempts() const override {
@@ -50,7 +50,7 @@ MasterOptions options_of_copy(MasterOptions options) {
   return options;
 }
 
-Ref<FrameworkInfo> lasting_info(const ImageFramework& framework) {
+Ref<FrameworkInfo> info_with_failover(const ImageFramework& framework) {
   FrameworkInfo info = framework.info;
   info.failover_timeout = days(365);
   info.checkpoint = true;
@@ -66,7 +66,7 @@ ClusterCopy::ClusterCopy(const ClusterImage& cluster, FrameworkId own, services:
       master_(options_of_copy(cluster.options)),
       policy_(std::move(state), std::make_shared<IdealHost>(owner, cluster),
               master_.options().text_matchers),
-      driver_({.info = lasting_info(cluster.frameworks[own.number]),
+      driver_({.info = info_with_failover(cluster.frameworks[own.number]),
                .subscription_backoff = milliseconds(100)},
               policy_),
       scheduler_(loop_.add(*this)) {
@@ -79,7 +79,7 @@ ClusterCopy::ClusterCopy(const ClusterImage& cluster, FrameworkId own, services:
     sessions_.push_back(ports_.connect(node, leader));
   }
   for (FrameworkId id{kImageEpoch, 0}; id.number < cluster.frameworks.size(); ++id.number) {
-    const Ref<FrameworkInfo> info = lasting_info(cluster.frameworks[id.number]);
+    const Ref<FrameworkInfo> info = info_with_failover(cluster.frameworks[id.number]);
     registry.emplace_back(FrameworkAdmitted{id, info});
     // A framework that pauses lending stays unsubscribed, because the master pauses the lending of
     // a role while one of the role's frameworks is disconnected.
@@ -95,7 +95,7 @@ ClusterCopy::ClusterCopy(const ClusterImage& cluster, FrameworkId own, services:
   loop_.post(scheduler_, Boot{.role = Boot::Role::Scheduler, .records = {FrameworkIdentity{own}}},
              cluster.now);
   loop_.post(scheduler_, LeaderIs{leader, epoch}, cluster.now + milliseconds(100));
-  tell_agents();
+  report_agents();
 }
 
 void ClusterCopy::wake() { loop_.post(scheduler_, WallStepped{}, clock_.now()); }
@@ -106,7 +106,7 @@ void ClusterCopy::handle(const Event& event, Time now, Outbox& out) {
   policy_.woken(now, calls);
 }
 
-void ClusterCopy::tell_agents() {
+void ClusterCopy::report_agents() {
   if (!policy_.host().owner().in_cluster) return;
   std::vector<services::KnownAgent> known;
   for (const ImageAgent& agent : cluster_.agents) {
@@ -117,13 +117,13 @@ void ClusterCopy::tell_agents() {
   wake();
 }
 
-void ClusterCopy::lose(const std::set<AgentId>& agents) {
+void ClusterCopy::fail_agents(const std::set<AgentId>& agents) {
   for (const AgentId agent : agents) {
     const SessionId session = std::exchange(sessions_[agent.number], {});
     ports_.close(loop_.opener(session), session);
     loop_.remove(loop_.opener(session));
   }
-  tell_agents();
+  report_agents();
 }
 
 void ClusterCopy::promote_canaries() {
@@ -136,7 +136,7 @@ void ClusterCopy::promote_canaries() {
 }
 
 // Returns how long the services policy may make no progress without being stuck.
-Duration ClusterCopy::patience() const {
+Duration ClusterCopy::stall_time_max() const {
   Duration longest;
   for (const services::Service& service : state().services) {
     const services::UpdateTerms& update = service.terms.update;
@@ -145,7 +145,7 @@ Duration ClusterCopy::patience() const {
       if (one.draining) longest = std::max(longest, update.drain + update.timeout);
     }
   }
-  return kStandstill + cluster_.options.allocator.interval + longest;
+  return kStallTime + cluster_.options.allocator.interval + longest;
 }
 
 bool ClusterCopy::run(const std::function<bool()>& reached, const std::function<bool()>& late) {
@@ -159,7 +159,7 @@ bool ClusterCopy::run(const std::function<bool()>& reached, const std::function<
     }
     clock_.advance(look);
     promote_canaries();
-    stuck_at = std::max(stuck_at, activity_.latest + patience());
+    stuck_at = std::max(stuck_at, activity_.latest + stall_time_max());
     if (reached() || look >= stuck_at) return true;
     if (late()) return false;
   }

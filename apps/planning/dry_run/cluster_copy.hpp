@@ -31,7 +31,7 @@ class ClusterCopy final : private Component {
   // Returns false if `late` returns true before either happens.
   [[nodiscard]] bool run(const std::function<bool()>& reached, const std::function<bool()>& late);
   // Simulates the permanent failure of these agents.
-  void lose(const std::set<AgentId>& agents);
+  void fail_agents(const std::set<AgentId>& agents);
 
   [[nodiscard]] const services::State& state() const { return policy_.state(); }
   [[nodiscard]] Time now() const { return clock_.now(); }
@@ -48,9 +48,9 @@ class ClusterCopy final : private Component {
 
   void handle(const Event& event, Time now, Outbox& out) override;
   void wake();
-  void tell_agents();
+  void report_agents();
   void promote_canaries();
-  [[nodiscard]] Duration patience() const;
+  [[nodiscard]] Duration stall_time_max() const;
 
   const ClusterImage& cluster_;
   SimClock clock_;

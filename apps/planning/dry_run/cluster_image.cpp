@@ -63,7 +63,7 @@ class ImageBuilder final : public MasterStateHandler {
         {.id = agent.id,
          .registration = {.agent = id, .info = make_ref(*std::move(info)), .total = total},
          .offered = offered,
-         .unseen = used});
+         .hidden_use = used});
   }
 
   void add_executor(MasterExecutor executor) override {
@@ -89,7 +89,7 @@ class ImageBuilder final : public MasterStateHandler {
     // Aggregate another framework's task if nothing can end it. With preemption, every task shows a
     // priority, so a task without a priority can be ended only by a drain or a pending kill.
     if (task.framework != changed_ && !task.priority && agent->offered && !killing)
-      return lasting_[{agent->registration.agent, role}].add(resources);
+      return permanent_use_[{agent->registration.agent, role}].add(resources);
     TaskInfo info{.name = Text(task.id),
                   .agent = agent->registration.agent,
                   .resources = make_ref(std::move(resources)),
@@ -110,7 +110,8 @@ class ImageBuilder final : public MasterStateHandler {
   Result<void> finish() {
     if (error_) return refuse(error_->message);
     apply_master_flags(flags_, shows_preemption_, into_);
-    for (const auto& [key, sum] : lasting_) hold(into_.agents[key.first.number], key.second, sum);
+    for (const auto& [key, sum] : permanent_use_)
+      hold(into_.agents[key.first.number], key.second, sum);
     if (absent_ > 0) {
       into_.gaps.push_back(counted(absent_, "agent") +
                            " without a connection, or without resources that you may see");
@@ -121,7 +122,7 @@ class ImageBuilder final : public MasterStateHandler {
   // Adds placeholder executors for the resources of tasks that the caller may not see. The master
   // never preempts these executors. Quotas must count the hidden resources, so each role is
   // assigned as much of them as it uses in addition to its visible tasks.
-  void add_unseen(const MasterRoles& roles) {
+  void add_hidden_use(const MasterRoles& roles) {
     std::map<std::string, Quantities> owed;
     for (const auto& [role, amounts] : roles.allocated) {
       for (const auto& [name, milli] : amounts) owed[role].set(ResourceName(name), Quantity{milli});
@@ -130,10 +131,10 @@ class ImageBuilder final : public MasterStateHandler {
     Quantities all;
     std::size_t agents = 0;
     for (ImageAgent& agent : into_.agents) {
-      if (agent.unseen.empty()) continue;
+      if (agent.hidden_use.empty()) continue;
       ++agents;
-      all += agent.unseen.scalars();
-      Resources left = agent.unseen;
+      all += agent.hidden_use.scalars();
+      Resources left = agent.hidden_use;
       for (auto& [role, amounts] : owed) {
         if (amounts.empty()) continue;
         const Resources part = left.allocatable_to(role).shrink_to(amounts);
@@ -187,7 +188,7 @@ class ImageBuilder final : public MasterStateHandler {
     // of roles that the caller may not see.
     Resources visible = resources.filter(
         [&](const Resource& one) { return agent.registration.total.contains(Resources(one)); });
-    agent.unseen.subtract_saturating(visible);
+    agent.hidden_use.subtract_saturating(visible);
     used_[role_of(held)] += resources.scalars();
     return visible;
   }
@@ -211,7 +212,7 @@ class ImageBuilder final : public MasterStateHandler {
   // A cache of parsed resources, keyed by their JSON text.
   std::unordered_map<std::string, Resources> parsed_;
   // The summed resources of the tasks that nothing can end, keyed by agent and role.
-  std::map<std::pair<AgentId, std::string>, Resources> lasting_;
+  std::map<std::pair<AgentId, std::string>, Resources> permanent_use_;
   std::optional<Refusal> error_;
   std::map<std::string, std::size_t> agents_;
   // The index of each framework in the image. The key is (id, "") for a real framework, and ("",
@@ -317,7 +318,7 @@ Result<ClusterImage> read_cluster_image(const AskMaster& ask, const std::string&
   const MasterRoles roles = read_master_roles(*roles_page, error).value_or(MasterRoles());
   if (error) return refuse(error->message);
   TRY(apply_master_roles(roles, cluster));
-  builder.add_unseen(roles);
+  builder.add_hidden_use(roles);
 
   if (const auto schedule = ask("/maintenance/schedule", "")) {
     cluster.records.emplace_back(read_master_schedule(*schedule));

@@ -24,7 +24,7 @@ struct ImageAgent {
   std::string id;  // The agent's id in the real cluster.
   RegisterAgent registration;
   bool offered = true;
-  Resources unseen;  // The resources used by tasks that the caller is not allowed to see.
+  Resources hidden_use;  // The resources used by tasks that the caller is not allowed to see.
 };
 
 struct ImageFramework {

@@ -19,7 +19,7 @@ namespace {
 constexpr unsigned kLossesAtOnceMax = 8;
 
 // Describes the healthy instances that one service has in one failure domain.
-struct Stake {
+struct Exposure {
   std::uint32_t instances = 0;
   bool all = false;
   // The name of a host in the domain that stores data of the service, or empty if there is none.
@@ -28,7 +28,7 @@ struct Stake {
 
 struct LossTrial {
   std::string domain;
-  std::map<std::string, Stake> stakes;  // The instances in the domain, keyed by service name.
+  std::map<std::string, Exposure> exposures;  // The instances in the domain, keyed by service name.
   // The harm that the loss causes, one line per service. It is nullopt if the loss was not
   // simulated.
   std::optional<std::string> lines;
@@ -48,19 +48,20 @@ std::vector<LossTrial> loss_trials(const services::State& state, const ImageDoma
     const std::uint32_t healthy = healthy_instances(service);
     for (const services::Instance& one : service.instances) {
       if (!one.listed() || !places.contains(one.agent)) continue;
-      Stake& stake = trials[places[one.agent]].stakes[service.name];
+      Exposure& stake = trials[places[one.agent]].exposures[service.name];
       stake.all = ++stake.instances == healthy;
       const bool shares = !service.target.task.container.data_owner.empty();
       if (service.has_data() || service.has_bindings() || shares) stake.data = one.hostname;
     }
   }
-  std::erase_if(trials, [](const LossTrial& one) { return one.stakes.empty(); });
-  std::stable_sort(trials.begin(), trials.end(),
-                   [](const auto& a, const auto& b) { return a.stakes.size() > b.stakes.size(); });
+  std::erase_if(trials, [](const LossTrial& one) { return one.exposures.empty(); });
+  std::stable_sort(trials.begin(), trials.end(), [](const auto& a, const auto& b) {
+    return a.exposures.size() > b.exposures.size();
+  });
   return trials;
 }
 
-std::string data_harm(const std::string& service, const Stake& stake) {
+std::string data_harm(const std::string& service, const Exposure& stake) {
   return service + (stake.all ? " goes down and" : "") + " does not recover: it has data on " +
          stake.data + "\n";
 }
@@ -68,7 +69,7 @@ std::string data_harm(const std::string& service, const Stake& stake) {
 // Returns the harm of the domain's loss that is certain without a simulation, one line per service.
 std::string certain_harm(const LossTrial& trial) {
   std::string lines;
-  for (const auto& [name, stake] : trial.stakes) {
+  for (const auto& [name, stake] : trial.exposures) {
     if (!stake.data.empty()) {
       lines += data_harm(name, stake);
     } else if (stake.all) {
@@ -80,9 +81,9 @@ std::string certain_harm(const LossTrial& trial) {
 
 // Returns the harm of a domain's loss, one line per affected service. `lacking` maps each service
 // that does not recover to the cause.
-std::string harm_of(const std::map<std::string, Stake>& stakes,
+std::string harm_of(const std::map<std::string, Exposure>& stakes,
                     const std::map<std::string, std::string>& lacking) {
-  std::map<std::string, Stake> concerned = stakes;
+  std::map<std::string, Exposure> concerned = stakes;
   for (const auto& [name, cause] : lacking) concerned.try_emplace(name);
   std::string lines;
   for (const auto& [name, stake] : concerned) {
@@ -101,7 +102,7 @@ std::string harm_of(const std::map<std::string, Stake>& stakes,
 // Simulates the loss of `agents`. Returns the services that do not recover, each with its cause.
 std::map<std::string, std::string> lose_and_recover(ClusterCopy& copy,
                                                     const std::set<AgentId>& agents,
-                                                    std::map<std::string, Stake> stakes) {
+                                                    std::map<std::string, Exposure> stakes) {
   std::map<std::string, std::uint32_t> wanted;
   for (const services::Service& service : copy.state().services) {
     if (service.terms.job || service.removed) continue;
@@ -118,13 +119,13 @@ std::map<std::string, std::string> lose_and_recover(ClusterCopy& copy,
              return each.live() && each.stop_request.reason == services::StopReason::Stale;
            });
   };
-  copy.lose(agents);
+  copy.fail_agents(agents);
   static_cast<void>(copy.run([&] { return std::all_of(wanted.begin(), wanted.end(), is_whole); },
                              [] { return false; }));
   std::map<std::string, std::string> lacking;
   for (const auto& one : wanted) {
     const services::Service& service = *copy.state().find(one.first);
-    const Stake& stake = stakes[service.name];
+    const Exposure& stake = stakes[service.name];
     if (!is_whole(one) || (stake.all && stake.data.empty() && healthy_instances(service) == 0))
       lacking[service.name] = shortage_of(copy, service);
   }
@@ -138,16 +139,16 @@ std::map<std::string, std::string> lose_and_recover(ClusterCopy& copy,
 // placed in a worse order. If a domain has n instances, the other n - 1 instances can use up the
 // free capacity of at most n - 1 agents before a given instance is placed. So each service must
 // have n spare agents, and no other instance may need to be placed again.
-bool recovers_with_ample_room(ClusterCopy& copy, const ImageDomains& domains,
+bool recovers_from_group_loss(ClusterCopy& copy, const ImageDomains& domains,
                               std::span<const LossTrial> group) {
   std::set<AgentId> agents;
-  std::map<std::string, Stake> stakes;
+  std::map<std::string, Exposure> stakes;
   std::size_t instances_max = 0;
   for (const LossTrial& trial : group) {
     agents.insert(domains.agents.at(trial.domain).begin(), domains.agents.at(trial.domain).end());
     std::size_t instances = 0;
-    for (const auto& [name, stake] : trial.stakes) {
-      Stake& sum = stakes[name];
+    for (const auto& [name, stake] : trial.exposures) {
+      Exposure& sum = stakes[name];
       sum = {sum.instances + stake.instances, sum.all || stake.all, stake.data};
       instances += stake.instances;
     }
@@ -194,13 +195,13 @@ void lose_groups(ClusterCopy& copy, const ImageDomains& domains, std::span<LossT
     return trials.subspan(nth * size, std::min(size, trials.size() - nth * size));
   };
   const PieceOfWork work = [&](std::size_t nth) -> Result<std::string> {
-    return recovers_with_ample_room(copy, domains, group(nth)) ? "ample" : "";
+    return recovers_from_group_loss(copy, domains, group(nth)) ? "ample" : "";
   };
   // Stop trying groups once the failed groups outnumber the successful groups by two.
   int patience = 2;
   const auto take = [&](std::size_t nth, const std::string& result) {
     if (result.empty()) return --patience > 0;
-    for (LossTrial& trial : group(nth)) trial.lines = harm_of(trial.stakes, {});
+    for (LossTrial& trial : group(nth)) trial.lines = harm_of(trial.exposures, {});
     return ++patience > 0;
   };
   run_losses((trials.size() + size - 1) / size, work, take, time_max, losses);
@@ -234,8 +235,8 @@ Result<ImageDomains> image_domains(const ClusterImage& cluster, const std::strin
                 "'; expected agent, domain, region, zone or the name of an attribute");
 }
 
-DomainLosses lose_each(ClusterCopy& copy, const ImageDomains& domains, Duration time_max,
-                       std::size_t group_size) {
+DomainLosses simulate_losses(ClusterCopy& copy, const ImageDomains& domains, Duration time_max,
+                             std::size_t group_size) {
   const Stopwatch watch;
   DomainLosses losses{.noun = domains.noun, .domains = domains.agents.size()};
   std::vector<LossTrial> trials = loss_trials(copy.state(), domains);
@@ -246,8 +247,8 @@ DomainLosses lose_each(ClusterCopy& copy, const ImageDomains& domains, Duration 
   }
   const PieceOfWork work = [&](std::size_t i) -> Result<std::string> {
     const LossTrial& trial = *open[i];
-    return harm_of(trial.stakes,
-                   lose_and_recover(copy, domains.agents.at(trial.domain), trial.stakes));
+    return harm_of(trial.exposures,
+                   lose_and_recover(copy, domains.agents.at(trial.domain), trial.exposures));
   };
   const auto take = [&](std::size_t i, const std::string& lines) {
     open[i]->lines = lines;

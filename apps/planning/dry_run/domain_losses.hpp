@@ -23,7 +23,7 @@ struct ImageDomains {
 // Simulates the loss of each domain in a separate process, so `copy` is not changed. To save time,
 // groups of `group_size` domains are first lost together. If the cluster recovers from a group's
 // loss with enough spare capacity, that group's domains are not simulated one by one.
-[[nodiscard]] DomainLosses lose_each(ClusterCopy& copy, const ImageDomains& domains,
-                                     Duration time_max, std::size_t group_size);
+[[nodiscard]] DomainLosses simulate_losses(ClusterCopy& copy, const ImageDomains& domains,
+                                           Duration time_max, std::size_t group_size);
 
 }  // namespace meseta::planning

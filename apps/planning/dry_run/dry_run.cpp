@@ -80,12 +80,12 @@ bool is_unreported(const services::Abilities& agent) {
   return agent.has.empty() && agent.user.empty();
 }
 
-// Adds the service's warnings to `made`. Also sets `made.lacks_abilities` if the service needs an
-// ability and may run on an agent whose abilities are unknown.
-void add_warnings(const ClusterImage& cluster, const services::Service& service, DryRun& made) {
+// Adds the service's warnings to `result`. Also sets `result.lacks_abilities` if the service needs
+// an ability and may run on an agent whose abilities are unknown.
+void add_warnings(const ClusterImage& cluster, const services::Service& service, DryRun& result) {
   for (const services::Condition& one : service.findings) {
     if (services::traits_of(one.kind).severity == services::kWarningSeverity)
-      made.warnings.push_back(service.name + ": " + to_string(services::status_of(one)));
+      result.warnings.push_back(service.name + ": " + to_string(services::status_of(one)));
   }
   const auto is_on_unknown_agent = [&](const services::Instance& one) {
     const services::Abilities* const agent = cluster.abilities.find(one.agent);
@@ -97,7 +97,7 @@ void add_warnings(const ClusterImage& cluster, const services::Service& service,
   if (services::has_essential_needs(service, service.target.task) &&
       (service.terms.job ? has_unknown_agent
                          : std::ranges::any_of(service.instances, is_on_unknown_agent)))
-    made.lacks_abilities = true;
+    result.lacks_abilities = true;
 }
 
 // Returns an error if the master hides an instance or a volume of the service from the caller. The
@@ -107,7 +107,7 @@ Result<void> check_visible(const ClusterImage& cluster, FrameworkId own,
   for (const services::Instance& instance : service.instances) {
     if (!instance.listed() || instance.agent.number >= cluster.agents.size()) continue;
     const ImageAgent& agent = cluster.agents[instance.agent.number];
-    if (agent.unseen.empty()) continue;
+    if (agent.hidden_use.empty()) continue;
     const auto& tasks = agent.registration.tasks;
     const bool seen = std::any_of(tasks.begin(), tasks.end(), [&](const auto& one) {
       return one.framework == own && one.task->name == instance.task;
@@ -180,28 +180,28 @@ Result<DryRun> try_change(ClusterImage cluster, DryRunChange change) {
     return services::is_settled(copy.state(), service) && service.stage != ServiceStage::Rolling &&
            (service.stage == ServiceStage::Done || !judged.contains(service.name));
   };
-  DryRun made;
-  made.finished = copy.run([&] { return std::all_of(all.begin(), all.end(), is_done); },
-                           [&] { return watch.elapsed() >= change.time_max; });
+  DryRun result;
+  result.finished = copy.run([&] { return std::all_of(all.begin(), all.end(), is_done); },
+                             [&] { return watch.elapsed() >= change.time_max; });
   for (const auto& victim : copy.take_victims())
-    made.victims.push_back(victim_line(cluster, victim));
-  if (!made.finished) return made;
+    result.victims.push_back(victim_line(cluster, victim));
+  if (!result.finished) return result;
   for (const services::Service& service : all) {
     if (change.named.contains(service.name)) {
-      add_warnings(cluster, service, made);
+      add_warnings(cluster, service, result);
       for (const std::string& need : unchecked_needs(service, cluster.abilities))
-        made.unchecked.push_back(service.name + ": " + need);
+        result.unchecked.push_back(service.name + ": " + need);
     }
     if (service.removed || is_done(service)) continue;
-    (judged.contains(service.name) ? made.misfits : made.unrelated)
+    (judged.contains(service.name) ? result.unfit_reasons : result.unrelated)
         .push_back(service.name + ": " + shortage_of(copy, service));
     if (judged.contains(service.name) && is_at_team_limit(copy, service))
-      made.exceeds_team_limit = true;
+      result.exceeds_team_limit = true;
   }
-  if (!made.misfits.empty()) return made;
-  made.losses = lose_each(copy, *domains, change.time_max - watch.elapsed(),
-                          change.losses_together.value_or(domains->agents.size() / 32));
-  return made;
+  if (!result.unfit_reasons.empty()) return result;
+  result.losses = simulate_losses(copy, *domains, change.time_max - watch.elapsed(),
+                                  change.losses_together.value_or(domains->agents.size() / 32));
+  return result;
 }
 
 }  // namespace meseta::planning

@@ -53,7 +53,7 @@ struct DryRun {
   bool finished = false;
   // One line for each service that does not become complete, although it is in the file or was
   // complete before.
-  std::vector<std::string> misfits;
+  std::vector<std::string> unfit_reasons;
   // One line for each incomplete service that is not in the file and was already incomplete before
   // the change.
   std::vector<std::string> unrelated;
@@ -67,7 +67,7 @@ struct DryRun {
   bool lacks_abilities = false;
   // The results of unchecked_needs() for the services in the file.
   std::vector<std::string> unchecked = {};
-  // True if a team's limit is the reason why a service in `misfits` does not fit.
+  // True if a team's limit is the reason why a service in `unfit_reasons` does not fit.
   bool exceeds_team_limit = false;
 };
 

@@ -6,8 +6,8 @@ namespace meseta::planning {
 
 void IdealAgent::handle(const Event& event, Time now, Outbox& out) {
   const auto run = [&](FrameworkId framework, const Ref<TaskInfo>& task) {
-    keep(framework, task, now, out);
-    tell({framework, task->name}, TaskState::Running, StatusReason::None, now, out);
+    add_task(framework, task, now, out);
+    send_update({framework, task->name}, TaskState::Running, StatusReason::None, now, out);
   };
   switch (event.kind()) {
     case kind_of<SessionOpened>:
@@ -43,21 +43,21 @@ void IdealAgent::open(SessionId session, Time now, Outbox& out) {
   for (RegisterAgent::Running& one : message.tasks) one.details = healthy;
   out.send(session_, std::move(message));
   for (const RegisterAgent::Running& one : registration_.tasks)
-    keep(one.framework, one.task, now, out);
+    add_task(one.framework, one.task, now, out);
   for (const RegisterAgent::Running& one : registration_.tasks) {
     if (one.state == TaskState::Killing) kill({one.framework, one.task->name}, now, out);
   }
 }
 
-void IdealAgent::keep(FrameworkId framework, const Ref<TaskInfo>& task, Time now, Outbox& out) {
+void IdealAgent::add_task(FrameworkId framework, const Ref<TaskInfo>& task, Time now, Outbox& out) {
   tasks_[{framework, task->name}] = task;
   if (task->payload.empty()) return;
   out.arm(0, finishing_.size(), now + seconds(task->payload.view() == kIdealJob ? 10 : 1));
   finishing_.push_back({framework, task->name});
 }
 
-void IdealAgent::tell(const TaskId& task, TaskState state, StatusReason reason, Time now,
-                      Outbox& out) {
+void IdealAgent::send_update(const TaskId& task, TaskState state, StatusReason reason, Time now,
+                             Outbox& out) {
   activity_.latest = now;
   out.send(session_,
            Update{{.framework = task.framework,
@@ -77,7 +77,7 @@ void IdealAgent::end(const TaskId& task, TaskState state, StatusReason reason, T
                      Outbox& out) {
   const auto ended = tasks_.extract(task);
   if (!ended) return;
-  tell(task, state, reason, now, out);
+  send_update(task, state, reason, now, out);
   const Ref<ExecutorInfo>& executor = ended.mapped()->executor;
   if (!executor || executor->custom) return;
   const bool used = std::any_of(tasks_.begin(), tasks_.end(), [&](const auto& other) {

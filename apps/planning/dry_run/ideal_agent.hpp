@@ -39,8 +39,8 @@ class IdealAgent final : public Component {
 
  private:
   void open(SessionId session, Time now, Outbox& out);
-  void keep(FrameworkId framework, const Ref<TaskInfo>& task, Time now, Outbox& out);
-  void tell(const TaskId& task, TaskState state, StatusReason reason, Time now, Outbox& out);
+  void add_task(FrameworkId framework, const Ref<TaskInfo>& task, Time now, Outbox& out);
+  void send_update(const TaskId& task, TaskState state, StatusReason reason, Time now, Outbox& out);
   void end(const TaskId& task, TaskState state, StatusReason reason, Time now, Outbox& out);
   void kill(const KillTask& order, Time now, Outbox& out);
   void drain(const Drain& order, Time now, Outbox& out);

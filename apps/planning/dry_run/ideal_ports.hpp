@@ -15,23 +15,23 @@ class IdealPorts final : private Transport, private Store, private Launcher {
 
   SessionId connect(NodeId from, NodeId peer) {
     const SessionId session = loop_.new_session(from, peer);
-    loop_.post(from, SessionOpened{peer, session}, soon());
+    loop_.post(from, SessionOpened{peer, session}, delivery_time());
     return session;
   }
   void send(NodeId from, SessionId session, Body message) override {
-    loop_.deliver(loop_.peer(session, from), session, std::move(message), soon());
+    loop_.deliver(loop_.peer(session, from), session, std::move(message), delivery_time());
   }
   void close(NodeId from, SessionId session) override {
     loop_.mute(session, from);
-    loop_.post(loop_.peer(session, from), SessionClosed{from, session}, soon());
+    loop_.post(loop_.peer(session, from), SessionClosed{from, session}, delivery_time());
   }
 
  private:
-  [[nodiscard]] Time soon() const { return clock_.now() + milliseconds(1); }
+  [[nodiscard]] Time delivery_time() const { return clock_.now() + milliseconds(1); }
 
   void open(NodeId from, NodeId peer) override { connect(from, peer); }
   void persist(NodeId from, std::uint64_t ticket, Ref<Record>) override {
-    loop_.post(from, Stored{ticket}, soon());
+    loop_.post(from, Stored{ticket}, delivery_time());
   }
   // The remaining functions do nothing, because no peer stops answering, there is only one master,
   // and an IdealAgent needs no launcher.

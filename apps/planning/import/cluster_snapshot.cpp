@@ -9,31 +9,31 @@
 
 namespace meseta::planning {
 
-std::int64_t* SeenAmounts::find(const std::string& name) {
+std::int64_t* SnapshotAmounts::find(const std::string& name) {
   if (name == "cpus") return &cpus;
   if (name == "mem") return &mem;
   if (name == "disk") return &disk;
   return name == "gpus" ? &gpus : nullptr;
 }
 
-std::int64_t& SeenAmounts::operator[](const std::string& name) {
+std::int64_t& SnapshotAmounts::operator[](const std::string& name) {
   std::int64_t* const known = find(name);
   return known != nullptr ? *known : others[name];
 }
 
-SeenAmounts SeenAmounts::above(const SeenAmounts& other) const {
+SnapshotAmounts SnapshotAmounts::excess_over(const SnapshotAmounts& other) const {
   const auto more = [](std::int64_t a, std::int64_t b) { return a - std::min(a, b); };
-  SeenAmounts made{more(cpus, other.cpus), more(mem, other.mem), more(disk, other.disk),
-                   more(gpus, other.gpus)};
+  SnapshotAmounts excess{more(cpus, other.cpus), more(mem, other.mem), more(disk, other.disk),
+                         more(gpus, other.gpus)};
   for (const auto& [name, milli] : others) {
     const auto found = other.others.find(name);
     const std::int64_t left = found == other.others.end() ? milli : milli - found->second;
-    if (left > 0) made.others[name] = left;
+    if (left > 0) excess.others[name] = left;
   }
-  return made;
+  return excess;
 }
 
-SeenAmounts& SeenAmounts::operator+=(const SeenAmounts& other) {
+SnapshotAmounts& SnapshotAmounts::operator+=(const SnapshotAmounts& other) {
   cpus += other.cpus;
   mem += other.mem;
   disk += other.disk;
@@ -54,9 +54,9 @@ std::uint32_t ClusterSnapshot::add_rules(placement::Rules set) {
   return found->second;
 }
 
-void ClusterSnapshot::lose(const std::string& text, const std::string& example, LossExtent extent,
-                           const LossScope& scope) {
-  SeenLoss& loss = losses[text];
+void ClusterSnapshot::add_loss(const std::string& text, const std::string& example,
+                               LossExtent extent, const LossScope& scope) {
+  SnapshotLoss& loss = losses[text];
   if (loss.count++ == 0) loss.example = example;
   const LossExtent before = loss.extent.value_or(LossExtent{extent.errs});
   loss.extent = {before.errs == extent.errs ? extent.errs : Errs::Either,
@@ -66,8 +66,8 @@ void ClusterSnapshot::lose(const std::string& text, const std::string& example, 
   loss.scope.of_evictions = scope.of_evictions;
 }
 
-void ClusterSnapshot::remark(const std::string& text, const std::string& example) {
-  SeenLoss& loss = losses[text];
+void ClusterSnapshot::add_remark(const std::string& text, const std::string& example) {
+  SnapshotLoss& loss = losses[text];
   if (loss.count++ == 0) loss.example = example;
 }
 
@@ -88,9 +88,9 @@ std::vector<std::string> loss_lines(const ClusterSnapshot& snapshot, bool exampl
   return lines;
 }
 
-std::string system_name(SeenSystem system) {
-  if (system == SeenSystem::Kubernetes) return "Kubernetes";
-  return system == SeenSystem::Slurm ? "Slurm" : "Mesos or Meseta";
+std::string system_name(SourceSystem system) {
+  if (system == SourceSystem::Kubernetes) return "Kubernetes";
+  return system == SourceSystem::Slurm ? "Slurm" : "Mesos or Meseta";
 }
 
 }  // namespace meseta::planning

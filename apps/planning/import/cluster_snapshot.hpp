@@ -22,7 +22,7 @@
 namespace meseta::planning {
 
 // Amounts of resources, in thousandths. `mem` and `disk` are in thousandths of a MiB.
-struct SeenAmounts {
+struct SnapshotAmounts {
   std::int64_t cpus = 0;
   std::int64_t mem = 0;
   std::int64_t disk = 0;
@@ -36,24 +36,24 @@ struct SeenAmounts {
   // Returns the amount of the resource `name`. An unknown name is added to `others`.
   [[nodiscard]] std::int64_t& operator[](const std::string& name);
   // Returns these amounts minus `other`, with 0 for each resource of which `other` has more.
-  [[nodiscard]] SeenAmounts above(const SeenAmounts& other) const;
-  SeenAmounts& operator+=(const SeenAmounts& other);
-  friend bool operator==(const SeenAmounts&, const SeenAmounts&) = default;
+  [[nodiscard]] SnapshotAmounts excess_over(const SnapshotAmounts& other) const;
+  SnapshotAmounts& operator+=(const SnapshotAmounts& other);
+  friend bool operator==(const SnapshotAmounts&, const SnapshotAmounts&) = default;
 };
 
 // The largest amount that the readers accept. The bound keeps sums from overflowing.
-inline constexpr std::int64_t kSeenMilliMax = 1'000'000'000'000;
+inline constexpr std::int64_t kSnapshotMilliMax = 1'000'000'000'000;
 
-// The value of SeenAgent::closed for an agent that is only planned. It is the only value for which
-// the agent is left out of the scenario instead of being cordoned.
-inline constexpr const char* kAgentsToCome = "do not exist yet";
+// The value of SnapshotAgent::closed_reason for an agent that is only planned. It is the only value
+// for which the agent is left out of the scenario instead of being cordoned.
+inline constexpr const char* kPlannedAgents = "do not exist yet";
 
-struct SeenAgent {
+struct SnapshotAgent {
   std::string id;  // A unique id, by which tasks refer to the agent.
   std::string name;
-  SeenAmounts total;
+  SnapshotAmounts total;
   // The parts of `total` that are reserved, keyed by role.
-  std::map<std::string, SeenAmounts> reserved;
+  std::map<std::string, SnapshotAmounts> reserved;
   std::string ports;  // The agent's port ranges, such as `[31000-32000]`, or empty if it has none.
   std::string gpu_model;
   std::map<std::string, std::string> attributes;
@@ -61,26 +61,26 @@ struct SeenAgent {
   std::vector<std::string> domain;
   // The reason why the agent takes no new tasks, such as `are drained`, or empty if it takes them.
   // An agent with a reason is cordoned in the scenario.
-  std::string closed;
+  std::string closed_reason;
   placement::AgentProperties terms = {};
   // The machine's instance type. If it is empty, the type is taken from a well-known label or
   // attribute, if the agent has one.
   std::string instance_type = {};
   // The resources in use, as the agent itself reports them. Any part that the known tasks do not
   // account for becomes an extra task.
-  SeenAmounts used = {};
+  SnapshotAmounts used = {};
   // The monthly price in millionths of the currency, as in AgentClass::price.
   std::optional<std::int64_t> price = {};
   // The sizes of the agent's persistent volumes that are in use, keyed by role.
   std::multimap<std::string, std::int64_t> volumes = {};
   // The machine's full size, including what the system reserves for itself. It is 0 if unknown.
-  SeenAmounts capacity = {};
+  SnapshotAmounts capacity = {};
   // True if this is not a real agent, but represents a machine type that a price list offers.
   bool offered = false;
 };
 
 // The recorded timing and outcome of a past task. The fields have the same meaning as in TraceJob.
-struct SeenPast {
+struct PastRun {
   Duration submit;
   Duration duration;
   std::optional<Duration> wait;
@@ -90,10 +90,10 @@ struct SeenPast {
   JobAccounting accounting = {};
 };
 
-struct SeenTask {
+struct SnapshotTask {
   std::string name;
   std::string agent;  // The id of the agent that runs the task, or empty if the task is waiting.
-  SeenAmounts needs;
+  SnapshotAmounts needs;
   std::string gpu_model;  // The GPU model that the task requires, or empty if any model will do.
   std::uint32_t count = 1;
   std::optional<std::int64_t> seconds_left;
@@ -105,19 +105,19 @@ struct SeenTask {
   // True if the task uses a persistent volume on its agent. It is nullopt if the source does not
   // say.
   std::optional<bool> has_volume = {};
-  std::optional<SeenPast> past = {};
+  std::optional<PastRun> past = {};
 };
 
-struct SeenFramework {
+struct SnapshotFramework {
   std::string name;
   std::string role;
-  std::vector<SeenTask> tasks;
+  std::vector<SnapshotTask> tasks;
   std::uint32_t rules = 0;
 };
 
 // A role's quota. The amounts are in thousandths, keyed by resource name. A limit of 0 is not the
 // same as having no limit.
-struct SeenQuota {
+struct SnapshotQuota {
   std::map<std::string, std::int64_t> guarantees;
   std::map<std::string, std::int64_t> limits;
   bool lend = false;
@@ -148,7 +148,7 @@ struct LossScope {
 };
 
 // A property of the real cluster that a scenario cannot represent.
-struct SeenLoss {
+struct SnapshotLoss {
   std::uint64_t count = 0;
   std::string example;  // The name of one affected object in the source, or empty.
   // How the loss can make answers wrong. It is nullopt for a remark, which makes no answer wrong.
@@ -156,16 +156,16 @@ struct SeenLoss {
   LossScope scope = {};
 };
 
-enum class SeenSystem : std::uint8_t { Unknown, Mesos, Kubernetes, Slurm };
+enum class SourceSystem : std::uint8_t { Unknown, Mesos, Kubernetes, Slurm };
 
 struct ClusterSnapshot {
-  SeenSystem system = SeenSystem::Unknown;
-  std::vector<SeenAgent> agents;
+  SourceSystem system = SourceSystem::Unknown;
+  std::vector<SnapshotAgent> agents;
   // The frameworks, under keys that each reader chooses itself.
-  std::map<std::string, SeenFramework> frameworks;
+  std::map<std::string, SnapshotFramework> frameworks;
   std::map<std::string, std::int64_t> weights;  // Each role's weight, in thousandths.
-  std::map<std::string, SeenQuota> quotas;      // Each role's quota.
-  std::map<std::string, SeenLoss> losses;       // The losses, keyed by their description.
+  std::map<std::string, SnapshotQuota> quotas;  // Each role's quota.
+  std::map<std::string, SnapshotLoss> losses;   // The losses, keyed by their description.
   bool has_task_list = false;  // True if a source has a list of tasks, even an empty list.
   bool has_role_list = false;
   // True if the tasks come from a job history. Every task then has `past` set.
@@ -178,7 +178,7 @@ struct ClusterSnapshot {
   // that they need no error checks of their own.
   std::optional<Refusal> error;
 
-  // The sets of placement rules, indexed by SeenTask::rules.
+  // The sets of placement rules, indexed by SnapshotTask::rules.
   std::vector<placement::Rules> rules = {placement::Rules()};
   // Maps each encoded set of rules to its index, so that add_rules() can find duplicates.
   std::unordered_map<std::string, std::uint32_t> known_rules;
@@ -196,17 +196,17 @@ struct ClusterSnapshot {
   // Records one more occurrence of a loss that can make an answer wrong, and adds its tasks and
   // agents to the loss's totals. `text` must contain no names, as in `left out unreachable tasks`.
   // Either all calls with the same `text` pass a scope, or none does.
-  void lose(const std::string& text, const std::string& example = "", LossExtent extent = {},
-            const LossScope& scope = {});
+  void add_loss(const std::string& text, const std::string& example = "", LossExtent extent = {},
+                const LossScope& scope = {});
   // Records one more occurrence of a difference that makes no answer wrong. It becomes a warning,
   // and a comment in the scenario.
-  void remark(const std::string& text, const std::string& example = "");
+  void add_remark(const std::string& text, const std::string& example = "");
   void fail(std::string message);
 };
 
 // Returns one line for each loss, such as `left out pods that have ended: 3, such as 'job-1'`. The
 // example is included only if `examples` is true.
 [[nodiscard]] std::vector<std::string> loss_lines(const ClusterSnapshot& snapshot, bool examples);
-[[nodiscard]] std::string system_name(SeenSystem system);
+[[nodiscard]] std::string system_name(SourceSystem system);
 
 }  // namespace meseta::planning

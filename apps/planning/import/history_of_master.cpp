@@ -29,15 +29,15 @@ class RecordImport {
     }
     add_agents();
     for (const UsageTask& task : record_.tasks) add_task(task);
-    into_.lose("the record has no constraints, ports, dynamic reservations or drains", "",
-               {Errs::Optimistic, record_.tasks.size()});
+    into_.add_loss("the record has no constraints, ports, dynamic reservations or drains", "",
+                   {Errs::Optimistic, record_.tasks.size()});
     if (!std::exchange(into_.has_role_list, true)) {
-      into_.lose("the record has no weights and quotas; add a file with /roles", "",
-                 {Errs::Either});
+      into_.add_loss("the record has no weights and quotas; add a file with /roles", "",
+                     {Errs::Either});
     }
     if (record_.waiting > 0) {
-      into_.lose("left out tasks that still wait at the end", "",
-                 {Errs::Optimistic, record_.waiting});
+      into_.add_loss("left out tasks that still wait at the end", "",
+                     {Errs::Optimistic, record_.waiting});
     }
     if (record_.gaps.empty()) return;
     Duration length;
@@ -46,32 +46,34 @@ class RecordImport {
       length = std::min(length + (gap.to - gap.from), record_.to - record_.from);
       events += gap.events;
     }
-    into_.lose("tasks can be missing: the record has " + counted(record_.gaps.size(), "gap") +
-                   " of " + to_text(length) +
-                   (events > 0 ? ", and has lost " + counted(events, "event") : ""),
-               "", {Errs::Optimistic});
+    into_.add_loss("tasks can be missing: the record has " + counted(record_.gaps.size(), "gap") +
+                       " of " + to_text(length) +
+                       (events > 0 ? ", and has lost " + counted(events, "event") : ""),
+                   "", {Errs::Optimistic});
   }
 
  private:
-  SeenAmounts amounts_of(const UsageAmounts& recorded) {
-    SeenAmounts made;
+  SnapshotAmounts amounts_of(const UsageAmounts& recorded) {
+    SnapshotAmounts amounts;
     for (const auto& [name, milli] : recorded) {
-      made[name] = std::min(milli, kSeenMilliMax);
-      if (milli > kSeenMilliMax) into_.lose("reduced amounts to 1000000000", name, {Errs::Either});
+      amounts[name] = std::min(milli, kSnapshotMilliMax);
+      if (milli > kSnapshotMilliMax)
+        into_.add_loss("reduced amounts to 1000000000", name, {Errs::Either});
     }
-    return made;
+    return amounts;
   }
 
-  SeenAgent agent_of(const UsageAgent& agent) {
-    SeenAgent made{.id = agent.id,
-                   .name = agent.hostname,
-                   .total = amounts_of(agent.resources),
-                   .attributes = agent.attributes};
-    for (const auto& [role, part] : agent.reserved) made.reserved[role] = amounts_of(part);
-    if (!agent.domain.empty()) made.domain = {agent.domain};
-    const auto model = made.attributes.find(std::string(AgentClasses::kModelAttribute));
-    if (made.total.gpus > 0 && model != made.attributes.end()) made.gpu_model = model->second;
-    return made;
+  SnapshotAgent agent_of(const UsageAgent& agent) {
+    SnapshotAgent imported{.id = agent.id,
+                           .name = agent.hostname,
+                           .total = amounts_of(agent.resources),
+                           .attributes = agent.attributes};
+    for (const auto& [role, part] : agent.reserved) imported.reserved[role] = amounts_of(part);
+    if (!agent.domain.empty()) imported.domain = {agent.domain};
+    const auto model = imported.attributes.find(std::string(AgentClasses::kModelAttribute));
+    if (imported.total.gpus > 0 && model != imported.attributes.end())
+      imported.gpu_model = model->second;
+    return imported;
   }
 
   // Adds the recorded agents to the snapshot. A machine that registers again with a new id counts
@@ -81,7 +83,7 @@ class RecordImport {
       Duration length;
       Time end;
     };
-    std::vector<Stay> stays;
+    std::vector<Stay> presences;
     std::multimap<std::string_view, std::size_t> by_host;
     into_.agents.clear();
     for (const UsageAgent& agent : record_.agents) {
@@ -89,33 +91,35 @@ class RecordImport {
       if (length < Duration{}) continue;
       const auto [first, last] = by_host.equal_range(agent.hostname);
       auto same = std::find_if(first, last, [&](const auto& one) {
-        return stays[one.second].end < agent.end &&
-               stays[one.second].end - agent.start < agent.end - stays[one.second].end;
+        return presences[one.second].end < agent.end &&
+               presences[one.second].end - agent.start < agent.end - presences[one.second].end;
       });
       if (same == last) {
-        same = by_host.emplace(agent.hostname, stays.size());
-        stays.emplace_back();
+        same = by_host.emplace(agent.hostname, presences.size());
+        presences.emplace_back();
         into_.agents.push_back(agent_of(agent));
       }
-      Stay& stay = stays[same->second];
+      Stay& stay = presences[same->second];
       stay = {std::min(stay.length + length - agent.removed_for, end_ - begin_), agent.end};
       agents_[agent.id] = into_.agents[same->second].id;
     }
-    for (std::size_t i = 0; i < stays.size(); ++i) {
-      if (stays[i].length.ns >= (end_ - begin_).ns / 100 * 99) continue;
-      into_.lose("agents that joined or left are available the whole time", into_.agents[i].name,
-                 {Errs::Optimistic, 0, 1});
+    for (std::size_t i = 0; i < presences.size(); ++i) {
+      if (presences[i].length.ns >= (end_ - begin_).ns / 100 * 99) continue;
+      into_.add_loss("agents that joined or left are available the whole time",
+                     into_.agents[i].name, {Errs::Optimistic, 0, 1});
     }
   }
 
   void add_task(const UsageTask& task) {
     using Fate = UsageTask::Fate;
-    const auto lose = [&](const char* what, Errs errs) { into_.lose(what, task.id, {errs, 1}); };
+    const auto lose = [&](const char* what, Errs errs) {
+      into_.add_loss(what, task.id, {errs, 1});
+    };
     const Time start = std::max(task.start, begin_);
     const Time submit = std::max(task.wanted_since.value_or(start), begin_);
-    SeenPast past{.submit = submit - begin_,
-                  .duration = std::max(task.end, start) - start,
-                  .failed = task.fate == Fate::Failed};
+    PastRun past{.submit = submit - begin_,
+                 .duration = std::max(task.end, start) - start,
+                 .failed = task.fate == Fate::Failed};
     const bool ran_before = task.start < begin_;
     if (!ran_before && task.wanted_since) past.wait = start - submit;
     if (!ran_before && !task.wanted_since) {
@@ -126,7 +130,7 @@ class RecordImport {
       lose("tasks whose end is unknown end when last seen", Errs::Optimistic);
     if (task.executor)
       lose("left out the resources of executors, and groups of tasks", Errs::Optimistic);
-    SeenFramework& framework = into_.frameworks[task.role + ' ' + task.framework_name];
+    SnapshotFramework& framework = into_.frameworks[task.role + ' ' + task.framework_name];
     framework.name = task.framework_name;
     framework.role = task.role;
     framework.tasks.push_back({.name = task.id,

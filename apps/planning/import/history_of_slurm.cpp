@@ -11,19 +11,19 @@ namespace meseta::planning {
 
 namespace {
 
-SeenTask task_of_sacct(const TraceJob& job) {
+SnapshotTask task_of_sacct(const TraceJob& job) {
   return {.name = job.name,
           .needs = {.cpus = job.cpus_milli,
                     .mem = job.mem_mib * 1000,
                     .gpus = std::int64_t{job.cards} * 1000},
           .gpu_model = job.models.empty() ? "" : job.models.front(),
           .count = job.tasks,
-          .past = SeenPast{.submit = job.submit,
-                           .duration = job.duration.value_or(Duration{}),
-                           .wait = job.recorded_wait,
-                           .estimate = job.estimate,
-                           .failed = job.outcome == TraceOutcome::Failed,
-                           .accounting = job.accounting}};
+          .past = PastRun{.submit = job.submit,
+                          .duration = job.duration.value_or(Duration{}),
+                          .wait = job.recorded_wait,
+                          .estimate = job.estimate,
+                          .failed = job.outcome == TraceOutcome::Failed,
+                          .accounting = job.accounting}};
 }
 
 // Returns a map from each partition to the name of its queue. Partitions that have nodes in common
@@ -55,7 +55,7 @@ std::map<std::string, std::string> queues_of(
 // that are named after partitions.
 void SlurmCluster::read_policy(const SacctLog& log, std::span<const SacctJob> jobs) {
   if (!listings_.any_table() && !conf_.has_settings()) {
-    into_.lose(
+    into_.add_loss(
         "jobs start by EASY backfilling, without Slurm's priorities, limits and reservations; "
         "these need `sacctmgr -P show qos` and `scontrol show config`, or slurm.conf",
         "", {Errs::Either, jobs.size()});
@@ -78,9 +78,9 @@ void SlurmCluster::replay(SacctLog& log) {
         "sacct lists no nodes; expected also the output of `scontrol show node` or sinfo, or "
         "slurm.conf");
   }
-  for (SeenAgent& agent : into_.agents) {
+  for (SnapshotAgent& agent : into_.agents) {
     agent.used = {};
-    agent.closed.clear();
+    agent.closed_reason.clear();
   }
   read_policy(log, *jobs);
   // Turn off the restrictions of the partitions. The log already records whole nodes for an
@@ -91,25 +91,26 @@ void SlurmCluster::replay(SacctLog& log) {
     if (into_.slurm) partition.limited = false;
   }
   apply_partitions();
-  into_.lose("today's nodes are available the whole time, without outages", "",
-             {Errs::Optimistic, 0, nodes_.size()});
+  into_.add_loss("today's nodes are available the whole time, without outages", "",
+                 {Errs::Optimistic, 0, nodes_.size()});
   const auto day = [](std::int64_t moment) {
     return utc_text(moment * 1'000'000'000).substr(0, 10);
   };
   into_.date = day(log.period().first);
   if (day(log.period().last) != into_.date) into_.date += " to " + day(log.period().last);
   for (const auto& [what, one] : log.differences()) {
-    into_.lose(what, one.example, {one.less_load ? Errs::Optimistic : Errs::Either, one.jobs});
+    into_.add_loss(what, one.example, {one.less_load ? Errs::Optimistic : Errs::Either, one.jobs});
     into_.losses[what].count = one.jobs;
   }
   const std::map<std::string, std::string> queues = queues_of(partitions_);
   for (const auto& [job, row] : *jobs) {
     const auto queue = queues.find(row->partition.substr(0, row->partition.find(',')));
     const std::string name = into_.slurm || queue == queues.end() ? "slurm" : queue->second;
-    SeenFramework& all =
-        into_.frameworks.try_emplace(name, SeenFramework{.name = name, .role = "*"}).first->second;
+    SnapshotFramework& all =
+        into_.frameworks.try_emplace(name, SnapshotFramework{.name = name, .role = "*"})
+            .first->second;
     const std::size_t known = into_.rules.size();
-    SeenTask& task = all.tasks.emplace_back(task_of_sacct(job));
+    SnapshotTask& task = all.tasks.emplace_back(task_of_sacct(job));
     task.rules = rules_of(
         {.job = {.id = row->id, .partitions = row->partition, .features = row->constraints}});
     if (task.rules == known && !row->partition.empty()) {
@@ -117,13 +118,14 @@ void SlurmCluster::replay(SacctLog& log) {
                                 (row->constraints.empty() ? "" : "-" + std::to_string(known));
     }
     if (row->nodes > 1 && !into_.slurm) {
-      into_.lose("jobs with several nodes can run on fewer nodes", row->id, {Errs::Optimistic, 1});
+      into_.add_loss("jobs with several nodes can run on fewer nodes", row->id,
+                     {Errs::Optimistic, 1});
     }
     if (!row->reservation.empty() &&
         (!into_.slurm ||
          std::ranges::count(into_.slurm->reservations, job.accounting.reservation.str(),
                             &SlurmPolicy::Reservation::name) == 0)) {
-      into_.lose("jobs with a reservation wait like others", row->id, {Errs::Either, 1});
+      into_.add_loss("jobs with a reservation wait like others", row->id, {Errs::Either, 1});
     }
   }
 }

@@ -6,19 +6,19 @@
 
 namespace meseta::planning {
 
-Result<SeenSystem> HistoryReader::add(std::string_view content, const std::string& source) {
+Result<SourceSystem> HistoryReader::add(std::string_view content, const std::string& source) {
   if (is_usage_file(content)) {
     TRY(read_usage_files(content, source, usage_));
-    return SeenSystem::Mesos;
+    return SourceSystem::Mesos;
   }
-  if (!is_sacct(content)) return SeenSystem::Unknown;
+  if (!is_sacct(content)) return SourceSystem::Unknown;
   TRY(sacct_.add(content, source));
-  return SeenSystem::Slurm;
+  return SourceSystem::Slurm;
 }
 
 void HistoryReader::finish(SlurmCluster& slurm, ClusterSnapshot& into) {
   if (into.has_task_list)
-    into.remark("left out the present tasks, as the recorded ones are replayed");
+    into.add_remark("left out the present tasks, as the recorded ones are replayed");
   into.frameworks.clear();
   into.has_task_list = into.replays = true;
   if (usage_.empty()) return slurm.replay(sacct_);

@@ -16,9 +16,9 @@ namespace meseta::planning {
 
 class HistoryReader {
  public:
-  // Reads one file, and returns the system that wrote it. Returns SeenSystem::Unknown if the
+  // Reads one file, and returns the system that wrote it. Returns SourceSystem::Unknown if the
   // content is not a job history.
-  [[nodiscard]] Result<SeenSystem> add(std::string_view content, const std::string& source);
+  [[nodiscard]] Result<SourceSystem> add(std::string_view content, const std::string& source);
   [[nodiscard]] bool empty() const { return sacct_.empty() && usage_.empty(); }
 
   // Puts the past jobs into the snapshot. Call it once, after all files have been added, and

@@ -35,7 +35,7 @@ class UnwrittenTaskList final : public FileReader {
 };
 
 std::string agent_noun(const ClusterSnapshot& snapshot) {
-  return snapshot.system == SeenSystem::Mesos ? "agent" : "node";
+  return snapshot.system == SourceSystem::Mesos ? "agent" : "node";
 }
 
 std::string snapshot_summary(const ClusterSnapshot& snapshot) {
@@ -44,11 +44,11 @@ std::string snapshot_summary(const ClusterSnapshot& snapshot) {
   std::uint64_t jobs = 0;
   for (const auto& [key, framework] : snapshot.frameworks) {
     jobs += framework.tasks.size();
-    for (const SeenTask& task : framework.tasks)
+    for (const SnapshotTask& task : framework.tasks)
       (task.agent.empty() ? waiting : running) += task.count;
   }
-  const auto agents = std::ranges::count(snapshot.agents, false, &SeenAgent::offered);
-  const bool of_pods = snapshot.system == SeenSystem::Kubernetes;
+  const auto agents = std::ranges::count(snapshot.agents, false, &SnapshotAgent::offered);
+  const bool of_pods = snapshot.system == SourceSystem::Kubernetes;
   return counted(static_cast<std::uint64_t>(agents), agent_noun(snapshot)) + ", " +
          counted(snapshot.frameworks.size(), of_pods ? "namespace" : "framework") + ", " +
          (snapshot.replays ? counted(jobs, "recorded job")
@@ -71,21 +71,21 @@ void drop_contradicting_guarantees(ClusterSnapshot& snapshot) {
     }
   }
   if (meseta::check(Quotas(), configs, {})) return;
-  snapshot.lose("left out all guarantees, as the quotas contradict each other", "",
-                {Errs::Optimistic});
+  snapshot.add_loss("left out all guarantees, as the quotas contradict each other", "",
+                    {Errs::Optimistic});
   for (auto& [role, quota] : snapshot.quotas) quota.guarantees.clear();
   std::erase_if(snapshot.quotas, [](const auto& one) { return one.second.empty(); });
 }
 
 void drop_unused_attributes(ClusterSnapshot& snapshot) {
-  snapshot.lose(
+  snapshot.add_loss(
       "left out all attributes and labels that no rule names, as the scenario would be too large",
       "", {Errs::Either, 0, snapshot.agents.size()});
   std::set<std::string> asked = properties_in(snapshot.rules);
   // Also keep these labels, because plans use them even if no rule names them.
   asked.insert({std::string(placement::kKeptLabel), "kubernetes.io/hostname", "kubernetes.io/arch",
                 "topology.kubernetes.io/zone"});
-  for (SeenAgent& agent : snapshot.agents) {
+  for (SnapshotAgent& agent : snapshot.agents) {
     std::erase_if(agent.attributes, [&](const auto& one) { return !asked.contains(one.first); });
     std::erase_if(agent.terms.labels, [&](const auto& one) { return !asked.contains(one.name); });
   }
@@ -100,18 +100,18 @@ Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
   std::set<std::string> currencies = {snapshot.currency};
   bool any = false;
   for (std::size_t i = 0; i < classes.size(); ++i) {
-    SeenAgent& agent = snapshot.agents[i];
+    SnapshotAgent& agent = snapshot.agents[i];
     const auto price = prices.find({agent.name, classes[i], agent.instance_type}, is_spot(agent));
     TRY(price);
     if (!*price) {
-      snapshot.remark(agent_noun(snapshot) + "s have no price",
-                      agent.instance_type.empty() ? classes[i] : agent.instance_type);
+      snapshot.add_remark(agent_noun(snapshot) + "s have no price",
+                          agent.instance_type.empty() ? classes[i] : agent.instance_type);
       continue;
     }
     any = true;
     if (prices.has_spot_prices() && (*price)->spot != is_spot(agent))
-      snapshot.remark("nodes have the price of another capacity type, as their own is not listed",
-                      agent.name);
+      snapshot.add_remark(
+          "nodes have the price of another capacity type, as their own is not listed", agent.name);
     agent.price = (*price)->monthly;
     currencies.insert((*price)->currency);
   }
@@ -155,7 +155,7 @@ ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOpt
 
 Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportOptions& options) {
   if (snapshot.error) return tl::unexpected(*snapshot.error);
-  if (options.most_allocated && snapshot.system != SeenSystem::Kubernetes) {
+  if (options.most_allocated && snapshot.system != SourceSystem::Kubernetes) {
     return refuse("--most-allocated: this is a " + system_name(snapshot.system) +
                   " cluster; expected a Kubernetes cluster");
   }
@@ -165,27 +165,27 @@ Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportO
   if (options.prices) TRY(set_prices(snapshot, *options.prices));
   rename_snapshot(snapshot, options.anonymous);
   drop_contradicting_guarantees(snapshot);
-  settle_preemption(snapshot);
+  resolve_preemption(snapshot);
   ScenarioText text = commented_scenario(snapshot, options);
   if (!text.within_limits) {
     drop_unused_attributes(snapshot);
     text = commented_scenario(snapshot, options);
   }
-  ImportedScenario made{.yaml = std::move(text.yaml),
-                        .task_list = snapshot_task_list(snapshot),
-                        .summary = snapshot_summary(snapshot),
-                        .warnings = loss_lines(snapshot, !options.anonymous)};
+  ImportedScenario imported{.yaml = std::move(text.yaml),
+                            .task_list = snapshot_task_list(snapshot),
+                            .summary = snapshot_summary(snapshot),
+                            .warnings = loss_lines(snapshot, !options.anonymous)};
   // Free the snapshot first, because parsing the scenario needs as much memory again.
   snapshot = {};
-  UnwrittenTaskList files(made.task_list);
+  UnwrittenTaskList files(imported.task_list);
   std::vector<std::string> warnings;
-  const auto scenario = parse_scenario(made.yaml, options.scenario_path, {}, files, &warnings);
+  const auto scenario = parse_scenario(imported.yaml, options.scenario_path, {}, files, &warnings);
   if (!scenario) {
     return refuse("the cluster does not fit into a scenario: " + scenario.error().message);
   }
-  made.warnings.insert(made.warnings.end(), warnings.begin(), warnings.end());
-  if (!made.task_list.empty()) made.hints = speed_hints(*scenario);
-  return made;
+  imported.warnings.insert(imported.warnings.end(), warnings.begin(), warnings.end());
+  if (!imported.task_list.empty()) imported.hints = speed_hints(*scenario);
+  return imported;
 }
 
 }  // namespace meseta::planning

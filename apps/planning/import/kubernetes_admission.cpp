@@ -36,7 +36,7 @@ void default_pod_requests(PodResources& pod) {
 
 // Pins the pod to the node that it names. Such a pod bypasses the scheduler, and the kubelet checks
 // fewer rules, so the unchecked rules are removed.
-void tie_to_node(PodShape& pod) {
+void pin_to_node(PodShape& pod) {
   pod.rules.constraints.push_back(one_of("hostname", {pod.node}));
   pod.rules.tolerations.push_back({.effect = placement::Effect::NoSchedule});
   pod.rules.spread.clear();
@@ -64,7 +64,7 @@ std::vector<std::string> Admission::webhook_losses(const std::string& space,
                                                    const Labels& labels) const {
   std::vector<std::string> losses;
   for (const Webhook& hook : webhooks_) {
-    if (selects_labels(hook.pods, labels) && facts_.selects_space(hook.spaces, space))
+    if (selects_labels(hook.pods, labels) && facts_.selects_namespace(hook.namespaces, space))
       losses.push_back(hook.loss);
   }
   return losses;
@@ -90,7 +90,7 @@ std::string Admission::add_runtime_class(PodShape& pod) const {
          "`kubectl get`"] = Errs::Either;
     return "";
   }
-  if (Amounts overhead = kept_amounts(fact->labels, ""); !overhead.empty())
+  if (Amounts overhead = decode_amounts(fact->labels, ""); !overhead.empty())
     pod.resources.overhead = std::move(overhead);
   add_missing(pod.rules.tolerations, fact->tolerations);
   return merge_node_selector(fact->constraints, pod)
@@ -155,7 +155,7 @@ std::string Admission::admit(PodShape& pod) {
   for (const auto& [name, quota] : quotas(pod.space)) note(quota.refusal(pod));
   for (const std::string& loss : webhook_losses(pod.space, pod.rules.labels))
     pod.losses[loss] = Errs::Either;
-  if (!pod.node.empty()) tie_to_node(pod);
+  if (!pod.node.empty()) pin_to_node(pod);
   return first;
 }
 

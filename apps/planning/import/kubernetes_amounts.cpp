@@ -15,7 +15,7 @@ namespace {
 constexpr std::int64_t kMebibyte = 1 << 20;
 
 std::int64_t amount_max(std::string_view name) {
-  return is_in_bytes(name) ? kSeenMilliMax / 1000 * kMebibyte : kSeenMilliMax;
+  return is_in_bytes(name) ? kSnapshotMilliMax / 1000 * kMebibyte : kSnapshotMilliMax;
 }
 
 bool resize_is_infeasible(Field status) {
@@ -26,24 +26,24 @@ bool resize_is_infeasible(Field status) {
   return status["resize"].text() == "Infeasible";
 }
 
-using ContainerSort = PodResources::Container::Sort;
+using ContainerKind = PodResources::Container::Kind;
 
 // Reads a container's resources. If a resource has a limit but no request, the limit is also used
 // as the request.
-PodResources::Container read_container(Field container, ContainerSort sort) {
+PodResources::Container read_container(Field container, ContainerKind sort) {
   const Field resources = container["resources"];
   for (const Field part : resources.members()) {
     if (is_one_of(part.key(), {"requests", "limits", "claims"})) continue;
     part.refuse("only requests, limits and claims in resources");
   }
-  PodResources::Container made{container["name"].scalar(), sort,
-                               read_amounts(resources["requests"]),
-                               read_limits(resources["limits"])};
-  for (const auto& [name, limit] : made.limits) {
-    if (!made.requests.contains(name))
-      made.requests[name] = read_amount(name, resources["limits"][name]);
+  PodResources::Container parsed{container["name"].scalar(), sort,
+                                 read_amounts(resources["requests"]),
+                                 read_limits(resources["limits"])};
+  for (const auto& [name, limit] : parsed.limits) {
+    if (!parsed.requests.contains(name))
+      parsed.requests[name] = read_amount(name, resources["limits"][name]);
   }
-  return made;
+  return parsed;
 }
 
 // Returns the peak of the containers' requests or limits, as selected by `part`. Init containers
@@ -52,7 +52,7 @@ Amounts peak_of_containers(const PodResources& pod, Amounts PodResources::Contai
   Amounts all;
   Amounts starting;
   for (const PodResources::Container& container : pod.containers) {
-    if (container.sort == ContainerSort::Init) {
+    if (container.kind == ContainerKind::Init) {
       Amounts own = all;
       add_amounts(own, container.*part);
       raise_amounts(starting, own);
@@ -179,25 +179,25 @@ std::string scenario_text(const Amounts& amounts) {
 }
 
 PodResources PodResources::read(Field spec) {
-  PodResources made{.requests = read_amounts(spec["resources"]["requests"]),
-                    .limits = read_amounts(spec["resources"]["limits"]),
-                    .overhead = read_amounts(spec["overhead"])};
+  PodResources pod{.requests = read_amounts(spec["resources"]["requests"]),
+                   .limits = read_amounts(spec["resources"]["limits"]),
+                   .overhead = read_amounts(spec["overhead"])};
   for (const Field container : spec["initContainers"].items()) {
-    const bool stays = container["restartPolicy"].text() == "Always";
-    made.containers.push_back(
-        read_container(container, stays ? ContainerSort::Sidecar : ContainerSort::Init));
+    const bool is_sidecar = container["restartPolicy"].text() == "Always";
+    pod.containers.push_back(
+        read_container(container, is_sidecar ? ContainerKind::Sidecar : ContainerKind::Init));
   }
   for (const Field container : spec["containers"].items())
-    made.containers.push_back(read_container(container, ContainerSort::Main));
-  return made;
+    pod.containers.push_back(read_container(container, ContainerKind::Main));
+  return pod;
 }
 
 // During a resize, a container counts with the larger of its allocated and its desired requests.
 PodResources PodResources::resized(Field status) const {
-  PodResources made = *this;
-  for (Container& container : made.containers) {
-    if (container.sort == ContainerSort::Init) continue;
-    const bool main = container.sort == ContainerSort::Main;
+  PodResources pod = *this;
+  for (Container& container : pod.containers) {
+    if (container.kind == ContainerKind::Init) continue;
+    const bool main = container.kind == ContainerKind::Main;
     for (const Field own : status[main ? "containerStatuses" : "initContainerStatuses"].items()) {
       if (!own["resources"] || own["name"].text() != container.name) continue;
       if (resize_is_infeasible(status)) container.requests.clear();
@@ -205,7 +205,7 @@ PodResources PodResources::resized(Field status) const {
       raise_amounts(container.requests, read_amounts(own["allocatedResources"]));
     }
   }
-  return made;
+  return pod;
 }
 
 Amounts PodResources::total_requests() const {

@@ -36,8 +36,8 @@ inline constexpr std::int64_t kAmountMax = std::int64_t{1} << 52;
 // extended resource is replaced with a general phrase.
 [[nodiscard]] std::string public_name(const std::string& name);
 
-// Reads the quantity of the resource `name`. An extended resource is capped at kSeenMilliMax. For
-// any other resource, a quantity above the maximum is an error.
+// Reads the quantity of the resource `name`. An extended resource is capped at kSnapshotMilliMax.
+// For any other resource, a quantity above the maximum is an error.
 [[nodiscard]] std::int64_t read_amount(std::string_view name, Field quantity);
 [[nodiscard]] Amounts read_amounts(Field quantities);
 // read_limit() and read_limits() cap every resource at its maximum without an error, because a huge
@@ -59,10 +59,10 @@ enum class Rounding : std::uint8_t { Down, Up };
 // The resources in the spec of a pod.
 struct PodResources {
   struct Container {
-    enum class Sort : std::uint8_t { Init, Sidecar, Main };
+    enum class Kind : std::uint8_t { Init, Sidecar, Main };
 
     std::string name;
-    Sort sort = Sort::Main;
+    Kind kind = Kind::Main;
     Amounts requests;
     Amounts limits;
 

@@ -21,9 +21,9 @@ struct Daemon {
   std::size_t waiting = 0;
 };
 
-Selector common_labels(const Daemon& daemon, const std::vector<SeenAgent>& agents) {
+Selector common_labels(const Daemon& daemon, const std::vector<SnapshotAgent>& agents) {
   std::optional<Labels> common;
-  for (const SeenAgent& agent : agents) {
+  for (const SnapshotAgent& agent : agents) {
     if (!daemon.nodes.contains(agent.id)) continue;
     const Labels& own = agent.terms.labels;
     if (!common) common = own;
@@ -41,9 +41,9 @@ Selector common_labels(const Daemon& daemon, const std::vector<SeenAgent>& agent
 // Infers the node affinity of daemon sets, which their pods do not show. If a daemon runs on fewer
 // nodes than its other rules allow, the labels that its nodes have in common are used as the
 // affinity.
-void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SeenAgent>& agents) {
+void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SnapshotAgent>& agents) {
   placement::Layout layout;
-  for (const SeenAgent& agent : agents) {
+  for (const SnapshotAgent& agent : agents) {
     layout.agents.push_back({agent.name, static_cast<std::uint32_t>(layout.classes.size())});
     layout.classes.push_back({.terms = agent.terms});
   }
@@ -67,7 +67,7 @@ void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SeenAgen
     if (explains(2 * i + 1)) {
       group.shape.rules.any_of = rule_index.layout().kinds[2 * i + 1].any_of;
     } else if (group.owner_kind == "Node") {
-      group.shape.rules.constraints = {having(kNothing)};
+      group.shape.rules.constraints = {having(kUnmatchableLabel)};
       group.shape
           .losses["new nodes get none of the static pods that only some identical nodes have"] =
           Errs::Optimistic;
@@ -111,12 +111,12 @@ std::map<std::string, Daemon> find_daemons(std::vector<PodGroup>& groups) {
 DaemonSet read_daemon_set(Field set, const std::string& space) {
   const Field pod = set["spec"]["template"];
   const Field status = set["status"];
-  DaemonSet made{.pod = read_template(pod, "DaemonSet", space, {}),
-                 .pods = std::max(status["currentNumberScheduled"].integer().value_or(0),
-                                  status["desiredNumberScheduled"].integer().value_or(0))};
-  make_daemon(pod["spec"], made.pod.rules);
-  made.pod.rules.name = space + "." + set["metadata"]["name"].scalar();
-  return made;
+  DaemonSet daemon_set{.pod = read_template(pod, "DaemonSet", space, {}),
+                       .pods = std::max(status["currentNumberScheduled"].integer().value_or(0),
+                                        status["desiredNumberScheduled"].integer().value_or(0))};
+  make_daemon(pod["spec"], daemon_set.pod.rules);
+  daemon_set.pod.rules.name = space + "." + set["metadata"]["name"].scalar();
+  return daemon_set;
 }
 
 void add_idle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, const Facts& facts) {
@@ -134,26 +134,26 @@ void add_idle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, con
   }
 }
 
-void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, ClusterSnapshot& into) {
+void resolve_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, ClusterSnapshot& into) {
   std::map<std::string, Daemon> daemons = find_daemons(groups);
   for (const auto& [name, set] : sets) {
     const Daemon& daemon = daemons[name];
     const std::int64_t missing =
         set.pods - static_cast<std::int64_t>(daemon.nodes.size() + daemon.waiting);
     if (missing > 0) {
-      into.lose("daemon sets report pods that the files lack", name,
-                {Errs::Optimistic, static_cast<std::uint64_t>(missing)});
+      into.add_loss("daemon sets report pods that the files lack", name,
+                    {Errs::Optimistic, static_cast<std::uint64_t>(missing)});
     } else if (daemon.versions.empty() && daemon.waiting == 0) {
-      into.remark("left out daemon sets that run on no node, and request nothing or are refused",
-                  name);
+      into.add_remark(
+          "left out daemon sets that run on no node, and request nothing or are refused", name);
     }
   }
   std::vector<Daemon*> unexplained;
   std::vector<std::pair<PodGroup*, const PodGroup*>> equals;
   for (auto& [name, daemon] : daemons) {
     if (daemon.versions.empty() && daemon.waiting > 0) {
-      into.lose("new nodes get no pod of daemon sets whose pods all wait", name,
-                {Errs::Optimistic, daemon.waiting});
+      into.add_loss("new nodes get no pod of daemon sets whose pods all wait", name,
+                    {Errs::Optimistic, daemon.waiting});
     }
     if (daemon.versions.empty()) continue;
     PodGroup* const usual = daemon.versions.front();
@@ -166,7 +166,7 @@ void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, Clust
             Errs::Either;
       }
       if (other->shape.rules != usual->shape.rules || other->needs != usual->needs) {
-        other->shape.rules.constraints = {having(kNothing)};
+        other->shape.rules.constraints = {having(kUnmatchableLabel)};
       } else if (other != usual) {
         equals.emplace_back(other, usual);
       }

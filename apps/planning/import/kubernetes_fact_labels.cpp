@@ -8,14 +8,14 @@
 
 namespace meseta::planning::kubernetes {
 
-void keep_amounts(const Amounts& amounts, const std::string& prefix, Labels& to) {
+void encode_amounts(const Amounts& amounts, const std::string& prefix, Labels& to) {
   for (const auto& [name, amount] : amounts) {
     if (find_label(to, prefix + name) == nullptr)
       to.push_back({prefix + name, std::to_string(amount)});
   }
 }
 
-Amounts kept_amounts(const Labels& labels, std::string_view prefix) {
+Amounts decode_amounts(const Labels& labels, std::string_view prefix) {
   Amounts found;
   for (const placement::Label& label : labels) {
     if (!label.name.starts_with(prefix)) continue;
@@ -27,12 +27,12 @@ Amounts kept_amounts(const Labels& labels, std::string_view prefix) {
   return found;
 }
 
-void keep_selector(const Selector& selector, const std::string& prefix, Labels& to) {
+void encode_selector(const Selector& selector, const std::string& prefix, Labels& to) {
   for (std::size_t i = 0; i < selector.size(); ++i)
     to.push_back({prefix + std::to_string(i + 1), placement::to_string(selector[i])});
 }
 
-Selector kept_selector(const Labels& labels, std::string_view prefix) {
+Selector decode_selector(const Labels& labels, std::string_view prefix) {
   Selector found;
   Re2Matchers matchers;
   for (const placement::Label& label : labels) {

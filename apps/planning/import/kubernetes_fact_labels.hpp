@@ -12,10 +12,10 @@ namespace meseta::planning::kubernetes {
 
 // Appends a label named `prefix` plus the resource name for each amount. A label that already
 // exists in `to` is not overwritten.
-void keep_amounts(const Amounts& amounts, const std::string& prefix, Labels& to);
-[[nodiscard]] Amounts kept_amounts(const Labels& labels, std::string_view prefix);
+void encode_amounts(const Amounts& amounts, const std::string& prefix, Labels& to);
+[[nodiscard]] Amounts decode_amounts(const Labels& labels, std::string_view prefix);
 
-void keep_selector(const Selector& selector, const std::string& prefix, Labels& to);
-[[nodiscard]] Selector kept_selector(const Labels& labels, std::string_view prefix);
+void encode_selector(const Selector& selector, const std::string& prefix, Labels& to);
+[[nodiscard]] Selector decode_selector(const Labels& labels, std::string_view prefix);
 
 }  // namespace meseta::planning::kubernetes

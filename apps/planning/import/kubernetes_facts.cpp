@@ -14,7 +14,7 @@ namespace meseta::planning::kubernetes {
 
 namespace {
 
-constexpr const char* kSpaceNameLabel = "kubernetes.io/metadata.name";
+constexpr const char* kNamespaceNameLabel = "kubernetes.io/metadata.name";
 // This label marks a namespace that is known only from its pods, because its object was not read.
 constexpr const char* kUnread = ".unread";
 constexpr std::int64_t kClusterCritical = 2'000'000'000;
@@ -22,7 +22,7 @@ constexpr std::int64_t kNodeCritical = 2'000'001'000;
 constexpr std::size_t kKeptClaimsMax = 500;
 // The largest request for an extended resource. A thousand such requests fit into the largest
 // amount that an agent can have.
-constexpr std::int64_t kExtendedMilliMax = kSeenMilliMax / 1000;
+constexpr std::int64_t kExtendedMilliMax = kSnapshotMilliMax / 1000;
 
 std::int64_t fact_number(const Facts::Fact& fact, std::string_view key) {
   const std::string* const text = find_label(fact.labels, key);
@@ -56,19 +56,19 @@ Facts::Facts(const std::vector<placement::Rules>& sets) {
 }
 
 std::vector<placement::Rules> Facts::sets() const {
-  std::vector<placement::Rules> made;
+  std::vector<placement::Rules> rule_sets;
   for (const auto& [kind, facts] : facts_) {
     if (kind == "PersistentVolume" ||
         (kind == "PersistentVolumeClaim" && facts.size() > kKeptClaimsMax))
       continue;
     for (const auto& [name, fact] : facts) {
       if (find_label(fact.labels, kUnread) != nullptr) continue;
-      placement::Rules& set = made.emplace_back(fact);
+      placement::Rules& set = rule_sets.emplace_back(fact);
       set.name = content_key(kind) + "." + name;
       set.labels.insert(set.labels.begin(), {{".kind", kind}, {".name", name}});
     }
   }
-  return made;
+  return rule_sets;
 }
 
 bool Facts::read(Field object, std::string_view kind, const std::string& space) {
@@ -82,7 +82,7 @@ bool Facts::read(Field object, std::string_view kind, const std::string& space) 
     fact.preempts = object["preemptionPolicy"].choice({"PreemptLowerPriority", "Never"}) != "Never";
   } else if (kind == "RuntimeClass") {
     Fact& fact = add("RuntimeClass", name) = {};
-    keep_amounts(read_amounts(object["overhead"]["podFixed"]), "", fact.labels);
+    encode_amounts(read_amounts(object["overhead"]["podFixed"]), "", fact.labels);
     fact.constraints = read_node_labels(object["scheduling"]["nodeSelector"]);
     fact.tolerations = read_tolerations(object["scheduling"]["tolerations"]);
   } else if (is_one_of(kind, {"HorizontalPodAutoscaler", "ScaledObject"})) {
@@ -91,7 +91,7 @@ bool Facts::read(Field object, std::string_view kind, const std::string& space) 
     add("LimitRange", space + "/" + name).labels = LimitRange::read(object);
   } else if (kind == "ResourceQuota") {
     add(kQuotaFact, space + "/" + name).labels = PodQuota::read(object).fact();
-    learn({.space = space});
+    infer_from_pod({.space = space});
   } else if (kind == "MutatingWebhookConfiguration") {
     add_webhooks(read_value(object["metadata"]["name"]), Webhook::read(object));
   } else {
@@ -114,7 +114,7 @@ void Facts::read_namespace(Field metadata) {
     if (old.name != kUnread && find_label(fact.labels, old.name) == nullptr)
       fact.labels.push_back(std::move(old));
   }
-  std::erase_if(fact.labels, [](const auto& label) { return label.name == kSpaceNameLabel; });
+  std::erase_if(fact.labels, [](const auto& label) { return label.name == kNamespaceNameLabel; });
   for (const char* const key :
        {"openshift.io/node-selector", "scheduler.alpha.kubernetes.io/node-selector"}) {
     if (const Field text = metadata["annotations"][key])
@@ -132,7 +132,7 @@ void Facts::read_autoscaler(Field spec, bool of_keda, const std::string& space) 
       {".max", std::to_string(most.value_or(of_keda ? 100 : 0))}};
 }
 
-void Facts::learn(const PodShape& pod) {
+void Facts::infer_from_pod(const PodShape& pod) {
   if (find("Namespace", pod.space) == nullptr) add("Namespace", pod.space).labels = {{kUnread, ""}};
   if (find_label(pod.rules.labels, kTerminating) != nullptr) has_terminating_pods_ = true;
   Fact& space = add("Namespace", pod.space);
@@ -167,11 +167,11 @@ std::int64_t Facts::number(std::string_view kind, std::string_view name,
   return fact == nullptr ? 0 : fact_number(*fact, label);
 }
 
-bool Facts::selects_space(const Selector& selector, const std::string& name) const {
+bool Facts::selects_namespace(const Selector& selector, const std::string& name) const {
   const Fact* const space = find("Namespace", name);
   placement::Matcher matcher(nullptr);
   return std::all_of(selector.begin(), selector.end(), [&](const Condition& one) {
-    if (one.property == kSpaceNameLabel) return matcher.holds_for(one, &name);
+    if (one.property == kNamespaceNameLabel) return matcher.holds_for(one, &name);
     return matcher.holds_for(one,
                              space == nullptr ? nullptr : find_label(space->labels, one.property));
   });
@@ -204,24 +204,24 @@ void Facts::resolve_priority(PodShape& pod) {
     if (fact != nullptr && !fact->preempts) pod.rules.preempts = false;
   }
   if (!pod.priority && !pod.priority_class.empty()) {
-    pod.standing_losses
+    pod.shared_losses
         ["unknown priority classes count as 0; add `priorityclasses` to `kubectl get`"] =
         Errs::Either;
   }
   const std::int64_t real = pod.priority.value_or(0);
   pod.priority = bounded_priority(real);
   if (priorities_.try_emplace(*pod.priority, real).first->second != real) {
-    pod.standing_losses["different priorities at or beyond a billion became equal"] =
+    pod.shared_losses["different priorities at or beyond a billion became equal"] =
         Errs::Pessimistic;
   }
 }
 
-Condition Facts::spaces_of(const PodTerm& term, PodShape& pod) {
-  if (!term.space_selector) return one_of(kNamespace, term.spaces);
-  std::set<std::string> names(term.spaces.begin(), term.spaces.end());
+Condition Facts::namespaces_of(const PodTerm& term, PodShape& pod) {
+  if (!term.namespace_selector) return one_of(kNamespace, term.namespaces);
+  std::set<std::string> names(term.namespaces.begin(), term.namespaces.end());
   bool tests_labels = false;
-  for (const Condition& one : *term.space_selector) {
-    if (one.property != kSpaceNameLabel) {
+  for (const Condition& one : *term.namespace_selector) {
+    if (one.property != kNamespaceNameLabel) {
       if (term.weight != 0) continue;  // Ignoring a mere preference cannot make an answer wrong.
       tests_labels = true;
       add(kSelectedSpaceLabelFact, one.property);
@@ -232,35 +232,35 @@ Condition Facts::spaces_of(const PodTerm& term, PodShape& pod) {
   for (const auto& [name, space] : all("Namespace")) {
     names.insert(name);
     if (!tests_labels || find_label(space.labels, kUnread) == nullptr) continue;
-    pod.standing_losses
+    pod.shared_losses
         ["the labels of namespaces, which affinities select, are unknown; add `namespaces` to "
          "`kubectl get`"] = Errs::Either;
   }
   // List only the namespaces that the term treats differently from an unknown namespace, so that
   // the condition is also correct for namespaces that are created later.
-  const bool usually = selects_space(*term.space_selector, kNothing);
+  const bool usually = selects_namespace(*term.namespace_selector, kUnmatchableLabel);
   std::vector<std::string> exceptions;
   for (const std::string& name : names) {
     const bool listed =
-        std::find(term.spaces.begin(), term.spaces.end(), name) != term.spaces.end();
-    if ((listed || selects_space(*term.space_selector, name)) != usually) {
+        std::find(term.namespaces.begin(), term.namespaces.end(), name) != term.namespaces.end();
+    if ((listed || selects_namespace(*term.namespace_selector, name)) != usually) {
       exceptions.push_back(name);
     }
   }
-  Condition made = one_of(kNamespace, std::move(exceptions));
-  made.negated = usually;
-  return made;
+  Condition condition = one_of(kNamespace, std::move(exceptions));
+  condition.negated = usually;
+  return condition;
 }
 
-SeenAmounts Facts::needs_of(PodShape& pod) const {
-  SeenAmounts needs;
+SnapshotAmounts Facts::needs_of(PodShape& pod) const {
+  SnapshotAmounts needs;
   for (const auto& [name, amount] : pod.requests) {
     const std::int64_t milli = scenario_milli(name, amount, Rounding::Up);
     if (milli != scenario_milli(name, amount, Rounding::Down)) {
-      pod.standing_losses[kRoundedRequests] = Errs::Pessimistic;
+      pod.shared_losses[kRoundedRequests] = Errs::Pessimistic;
     }
     if (name != "cpu" && !is_in_bytes(name) && milli > kExtendedMilliMax) {
-      pod.standing_losses["left out requests for more than a million of an extended resource"] =
+      pod.shared_losses["left out requests for more than a million of an extended resource"] =
           Errs::Optimistic;
       continue;
     }
@@ -270,19 +270,19 @@ SeenAmounts Facts::needs_of(PodShape& pod) const {
   return needs;
 }
 
-SeenAmounts Facts::resolve(PodShape& pod) {
+SnapshotAmounts Facts::resolve(PodShape& pod) {
   resolve_priority(pod);
   resolve_volumes(pod);
   for (PodTerm& term : std::exchange(pod.terms, {})) {
-    if (!term.space_selector || !term.space_selector->empty())
-      term.neighbours.tasks.push_back(spaces_of(term, pod));
+    if (!term.namespace_selector || !term.namespace_selector->empty())
+      term.neighbours.tasks.push_back(namespaces_of(term, pod));
     if (term.weight == 0) {
-      (term.apart ? pod.rules.anti_affinity : pod.rules.affinity)
+      (term.is_anti_affinity ? pod.rules.anti_affinity : pod.rules.affinity)
           .push_back(std::move(term.neighbours));
     } else {
       pod.rules.prefers.neighbours.push_back({std::move(term.neighbours.tasks),
                                               std::move(term.neighbours.per),
-                                              term.apart ? -term.weight : term.weight});
+                                              term.is_anti_affinity ? -term.weight : term.weight});
     }
   }
   for (auto* const rules : {&pod.rules.spread, &pod.rules.prefers.spread}) {

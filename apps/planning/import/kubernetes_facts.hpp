@@ -53,14 +53,14 @@ class Facts {
   void add_webhooks(const std::string& configuration, std::vector<Labels> hooks);
   // Records what an existing pod reveals about its namespace and priority class, because the input
   // files may lack these objects.
-  void learn(const PodShape& pod);
+  void infer_from_pod(const PodShape& pod);
   Fact& add(const std::string& kind, const std::string& name) { return facts_[kind][name]; }
   [[nodiscard]] const Fact* find(std::string_view kind, std::string_view name) const;
   [[nodiscard]] const ByName& all(std::string_view kind) const;
   // Returns the integer value of a fact's label, or 0 if there is no such fact or label.
   [[nodiscard]] std::int64_t number(std::string_view kind, std::string_view name,
                                     std::string_view label) const;
-  [[nodiscard]] bool selects_space(const Selector& selector, const std::string& name) const;
+  [[nodiscard]] bool selects_namespace(const Selector& selector, const std::string& name) const;
   // Returns the name of the default priority class, or an empty string if there is none.
   [[nodiscard]] std::string default_priority_class() const;
   [[nodiscard]] std::optional<std::int64_t> priority_of(const std::string& priority_class) const;
@@ -70,14 +70,14 @@ class Facts {
   void bind_claims();
   // Completes the pod's rules, priority and losses from the objects that the pod refers to. Returns
   // the resources that the pod needs.
-  [[nodiscard]] SeenAmounts resolve(PodShape& pod);
+  [[nodiscard]] SnapshotAmounts resolve(PodShape& pod);
 
  private:
   void read_namespace(Field metadata);
   void read_autoscaler(Field spec, bool of_keda, const std::string& space);
   void resolve_priority(PodShape& pod);
-  [[nodiscard]] Condition spaces_of(const PodTerm& term, PodShape& pod);
-  [[nodiscard]] SeenAmounts needs_of(PodShape& pod) const;
+  [[nodiscard]] Condition namespaces_of(const PodTerm& term, PodShape& pod);
+  [[nodiscard]] SnapshotAmounts needs_of(PodShape& pod) const;
 
   // The next three functions are defined in kubernetes_volumes.cpp.
   bool read_storage(Field object, std::string_view kind, const std::string& space);

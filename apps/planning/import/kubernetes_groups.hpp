@@ -29,7 +29,7 @@ struct PodGroup {
   // True if the pods have changed since they were created, for example by a resize.
   bool changed = false;
   std::vector<Member> members;
-  SeenAmounts needs;
+  SnapshotAmounts needs;
 };
 
 inline constexpr const char* kRevisionLabel = "controller-revision-hash";
@@ -43,7 +43,7 @@ struct Owner {
   // The reason why the owner does not replace an evicted pod, or empty if it does.
   std::string refusal;
   // The text of an import loss that applies to the owner's pods, or empty if there is none.
-  std::string doubt;
+  std::string loss_text;
   std::int64_t failures_left = INT64_MAX;
 };
 using Owners = std::map<std::string, Owner>;  // The owners, keyed by `kind/namespace/name`.
@@ -54,7 +54,7 @@ using Owners = std::map<std::string, Owner>;  // The owners, keyed by `kind/name
                                               const std::string& space);
 // Gives each running pod the rules that its replacement would have after an eviction. Also stores
 // the present use of each quota in `facts`. Call it before Facts::resolve().
-void settle_replacements(std::vector<PodGroup>& groups, const Owners& owners, Facts& facts);
+void resolve_replacements(std::vector<PodGroup>& groups, const Owners& owners, Facts& facts);
 
 struct DaemonSet {
   PodShape pod;           // The daemon set's pod template.
@@ -69,7 +69,7 @@ using DaemonSets = std::map<std::string, DaemonSet>;
 void add_idle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, const Facts& facts);
 // Gives the pods of daemon sets and static pods the rules that decide which new agents get such a
 // pod.
-void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, ClusterSnapshot& into);
+void resolve_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, ClusterSnapshot& into);
 
 struct DisruptionBudget {
   placement::Budget budget;
@@ -85,11 +85,12 @@ struct DisruptionBudget {
 using DisruptionBudgets = std::map<std::string, DisruptionBudget>;
 
 [[nodiscard]] DisruptionBudget read_budget(Field budget, const std::string& space);
-[[nodiscard]] std::vector<placement::Budget> settle_budgets(std::vector<PodGroup>& groups,
-                                                            const DisruptionBudgets& budgets);
+[[nodiscard]] std::vector<placement::Budget> resolve_budgets(std::vector<PodGroup>& groups,
+                                                             const DisruptionBudgets& budgets);
 
 // Removes the labels that identify a single pod or a single revision, unless a rule or a budget
 // selects pods by them.
-void drop_own_labels(std::vector<PodGroup>& groups, const DisruptionBudgets& budgets, Facts& facts);
+void drop_unique_labels(std::vector<PodGroup>& groups, const DisruptionBudgets& budgets,
+                        Facts& facts);
 
 }  // namespace meseta::planning::kubernetes

@@ -26,19 +26,19 @@ struct KeyTests {
   bool any_value = false;
 };
 
-bool is_of_controllers(std::string_view key) {
+bool is_controller_label(std::string_view key) {
   return is_one_of(key, {"pod-template-hash", "pod-template-generation", "controller-revision-hash",
                          "controller-uid", "batch.kubernetes.io/controller-uid",
                          "batch.kubernetes.io/job-completion-index",
                          "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"});
 }
 
-std::unordered_map<std::string, KeyTests> own_keys(const std::vector<PodGroup>& groups) {
+std::unordered_map<std::string, KeyTests> unique_label_keys(const std::vector<PodGroup>& groups) {
   std::unordered_map<std::string_view, KeyUse> uses;
   for (const PodGroup& group : groups) {
     for (const placement::Label& label : group.shape.rules.labels) {
       KeyUse& use = uses[label.name];
-      if (label.name.starts_with('.') || is_of_controllers(label.name)) continue;
+      if (label.name.starts_with('.') || is_controller_label(label.name)) continue;
       use.values.insert(label.value);
       use.owners.insert(group.owner);
       use.pods += group.members.size();
@@ -48,16 +48,16 @@ std::unordered_map<std::string, KeyTests> own_keys(const std::vector<PodGroup>& 
   for (const auto& [key, use] : uses) {
     const bool unique =
         use.values.size() > use.owners.size() + kSpareValuesMax && 2 * use.values.size() > use.pods;
-    if (unique || is_of_controllers(key)) keys.try_emplace(std::string(key));
+    if (unique || is_controller_label(key)) keys.try_emplace(std::string(key));
   }
   return keys;
 }
 
 }  // namespace
 
-void drop_own_labels(std::vector<PodGroup>& groups, const DisruptionBudgets& budgets,
-                     Facts& facts) {
-  std::unordered_map<std::string, KeyTests> keys = own_keys(groups);
+void drop_unique_labels(std::vector<PodGroup>& groups, const DisruptionBudgets& budgets,
+                        Facts& facts) {
+  std::unordered_map<std::string, KeyTests> keys = unique_label_keys(groups);
   const auto note = [&](const Selector& selector) {
     for (const Condition& one : selector) {
       const auto key = keys.find(one.property);

@@ -11,30 +11,30 @@ Labels LimitRange::read(Field range) {
     const std::string type(limit["type"].text());
     if (!is_one_of(type, {"Container", "Pod"})) continue;
     for (const char* const key : {"min", "max"})
-      keep_amounts(read_limits(limit[key]), "." + type + "." + key + ":", fact);
+      encode_amounts(read_limits(limit[key]), "." + type + "." + key + ":", fact);
     for (const Field ratio : limit["maxLimitRequestRatio"].members())
-      keep_amounts({{std::string(ratio.key()), read_amount("cpu", ratio)}},
-                   "." + type + ".ratio:", fact);
+      encode_amounts({{std::string(ratio.key()), read_amount("cpu", ratio)}},
+                     "." + type + ".ratio:", fact);
     if (type == "Pod") continue;
     // In each list, the first key that has a value for a resource supplies the default.
     for (const char* const key : {"defaultRequest", "default", "max", "min"})
-      keep_amounts(read_amounts(limit[key]), "", fact);
+      encode_amounts(read_amounts(limit[key]), "", fact);
     for (const char* const key : {"default", "max"})
-      keep_amounts(read_amounts(limit[key]), ".limit:", fact);
+      encode_amounts(read_amounts(limit[key]), ".limit:", fact);
   }
   return fact;
 }
 
 LimitRange::Bounds::Bounds(const Labels& fact, const std::string& type)
-    : least(kept_amounts(fact, "." + type + ".min:")),
-      most(kept_amounts(fact, "." + type + ".max:")),
-      ratios(kept_amounts(fact, "." + type + ".ratio:")) {}
+    : least(decode_amounts(fact, "." + type + ".min:")),
+      most(decode_amounts(fact, "." + type + ".max:")),
+      ratios(decode_amounts(fact, "." + type + ".ratio:")) {}
 
 LimitRange::LimitRange(const Labels& fact)
-    : requests_(kept_amounts(fact, "")),
-      limits_(kept_amounts(fact, ".limit:")),
-      of_container_(fact, "Container"),
-      of_pod_(fact, "Pod"),
+    : requests_(decode_amounts(fact, "")),
+      limits_(decode_amounts(fact, ".limit:")),
+      container_bounds_(fact, "Container"),
+      pod_bounds_(fact, "Pod"),
       lacks_bounds_(find_label(fact, ".bounds") != nullptr) {}
 
 void LimitRange::add_defaults(PodShape& pod) const {
@@ -68,10 +68,10 @@ std::string LimitRange::Bounds::violation(const Amounts& requests, const Amounts
 
 std::string LimitRange::refusal(const PodResources& pod) const {
   for (const PodResources::Container& container : pod.containers) {
-    const std::string why = of_container_.violation(container.requests, container.limits);
+    const std::string why = container_bounds_.violation(container.requests, container.limits);
     if (!why.empty()) return "a limit range refuses it: a container " + why;
   }
-  const std::string why = of_pod_.violation(pod.total_requests(), pod.total_limits());
+  const std::string why = pod_bounds_.violation(pod.total_requests(), pod.total_limits());
   return why.empty() ? why : "a limit range refuses it: the pod " + why;
 }
 

@@ -29,8 +29,8 @@ class LimitRange {
 
   Amounts requests_;
   Amounts limits_;
-  Bounds of_container_;
-  Bounds of_pod_;
+  Bounds container_bounds_;
+  Bounds pod_bounds_;
   // True if the bounds are unknown, because an older scenario records only that bounds exist.
   bool lacks_bounds_;
 };

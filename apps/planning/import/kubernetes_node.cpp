@@ -28,7 +28,7 @@ std::string first_label(const Labels& labels, std::span<const char* const> names
   return "";
 }
 
-void read_room(Field status, SeenAgent& agent) {
+void read_capacity(Field status, SnapshotAgent& agent) {
   for (const char* const name : {"cpu", "memory"}) {
     if (const Field size = status["capacity"][name])
       agent.capacity[scenario_name(name)] =
@@ -48,15 +48,15 @@ void read_room(Field status, SeenAgent& agent) {
   }
 }
 
-void read_standing(Field node, SeenAgent& agent) {
+void read_schedulability(Field node, SnapshotAgent& agent) {
   for (const Field condition : node["status"]["conditions"].items()) {
     if (condition["type"].text() == "Ready" &&
         content_key(condition["status"].scalar()) != "true") {
-      agent.closed = "are not ready";
+      agent.closed_reason = "are not ready";
     }
   }
   const bool cordoned = node["spec"]["unschedulable"].is_true();
-  if (cordoned) agent.closed = "are cordoned";
+  if (cordoned) agent.closed_reason = "are cordoned";
   for (const Field taint : node["spec"]["taints"].items()) {
     const auto effect = taint["effect"].choice({"NoSchedule", "NoExecute", "PreferNoSchedule"});
     std::string key = read_key(taint["key"]);
@@ -67,12 +67,12 @@ void read_standing(Field node, SeenAgent& agent) {
 
 }  // namespace
 
-SeenAgent read_node(Field node) {
+SnapshotAgent read_node(Field node) {
   const std::string name(node["metadata"]["name"].text());
-  SeenAgent made{.id = name, .name = name};
-  read_room(node["status"], made);
-  read_standing(node, made);
-  Labels& labels = made.terms.labels;
+  SnapshotAgent agent{.id = name, .name = name};
+  read_capacity(node["status"], agent);
+  read_schedulability(node, agent);
+  Labels& labels = agent.terms.labels;
   labels = read_labels(node["metadata"]["labels"]);
   for (placement::Label& label : labels) label.name = node_property(std::move(label.name));
   for (const char* const mark :
@@ -82,14 +82,14 @@ SeenAgent read_node(Field node) {
     labels.push_back({std::string(placement::kKeptLabel), mark});
     break;
   }
-  if (made.total.gpus > 0) made.gpu_model = first_label(labels, kGpuModelLabels);
+  if (agent.total.gpus > 0) agent.gpu_model = first_label(labels, kGpuModelLabels);
   // A missing level above a known level is named `unknown`, so that the second name is always the
   // zone.
-  made.domain = {first_label(labels, kRegionLabels), first_label(labels, kZoneLabels),
-                 first_label(labels, kRackLabels)};
-  while (!made.domain.empty() && made.domain.back().empty()) made.domain.pop_back();
-  std::replace(made.domain.begin(), made.domain.end(), std::string(), std::string("unknown"));
-  return made;
+  agent.domain = {first_label(labels, kRegionLabels), first_label(labels, kZoneLabels),
+                  first_label(labels, kRackLabels)};
+  while (!agent.domain.empty() && agent.domain.back().empty()) agent.domain.pop_back();
+  std::replace(agent.domain.begin(), agent.domain.end(), std::string(), std::string("unknown"));
+  return agent;
 }
 
 }  // namespace meseta::planning::kubernetes

@@ -7,6 +7,6 @@
 namespace meseta::planning::kubernetes {
 
 // The node's GPUs are counted in `gpus`, and also under their Kubernetes resource names.
-[[nodiscard]] SeenAgent read_node(Field node);
+[[nodiscard]] SnapshotAgent read_node(Field node);
 
 }  // namespace meseta::planning::kubernetes

@@ -55,7 +55,7 @@ bool is_ready(Field status) {
 
 // Returns the annotation that stops an autoscaler from removing the pod's node, or an empty string
 // if the pod has none.
-std::string_view keeping_mark(Field annotations, std::string_view owner_kind) {
+std::string_view no_evict_annotation(Field annotations, std::string_view owner_kind) {
   if (!annotations) return "";
   for (const char* const mark : {"karpenter.sh/do-not-disrupt", "karpenter.sh/do-not-evict"}) {
     if (annotations[mark].scalar() == "true") return mark;
@@ -70,7 +70,7 @@ std::string_view keeping_mark(Field annotations, std::string_view owner_kind) {
 // Returns true if a custom controller has pinned the pod to its node. A Kubernetes operator that
 // runs a pod on each node sets `nodeName` itself. The managed fields show this, but kubectl hides
 // them by default, so a label whose value is the node's name also counts as evidence.
-bool is_tied_by_operator(Field metadata, std::string_view owner_kind, std::string_view node) {
+bool is_pinned_by_operator(Field metadata, std::string_view owner_kind, std::string_view node) {
   if (node.empty() || owner_kind.empty() || is_known_owner(owner_kind)) return false;
   for (const Field entry : metadata["managedFields"].items()) {
     if (entry["fieldsV1"]["f:spec"]["f:nodeName"]) return true;
@@ -91,12 +91,12 @@ void apply_state(PodGroup& group) {
   }
   if (!group.terminating) return;
   pod.rules.labels.push_back({kTerminating, "true"});
-  pod.standing_losses["pods that are being deleted still hold their resources"] = Errs::Pessimistic;
+  pod.shared_losses["pods that are being deleted still hold their resources"] = Errs::Pessimistic;
   if (is_one_of(group.owner_kind, {"StatefulSet", "DaemonSet", "Node"})) return;
   // The pod's replacement already exists. So treat the pod like a daemon that ends with its node
   // and is never started on a new node.
   pod.rules.every_agent = true;
-  pod.rules.constraints = {having(kNothing)};
+  pod.rules.constraints = {having(kUnmatchableLabel)};
 }
 
 }  // namespace
@@ -112,7 +112,7 @@ class ClusterReader {
       // kubectl writes a list's `kind` last, and truncated YAML is still valid. So a missing `kind`
       // suggests a truncated file.
       if (object["apiVersion"] && !object["kind"])
-        into_.lose("a list has no kind, so its file may be truncated");
+        into_.add_loss("a list has no kind, so its file may be truncated");
       has_last_page_[std::string(kind)] |= metadata["continue"].text().empty();
       return;
     }
@@ -133,8 +133,9 @@ class ClusterReader {
       for (const Field condition : object["status"]["conditions"].items())
         note_time(condition["lastHeartbeatTime"]);
       if (!object["spec"] || !metadata["labels"] || !object["status"]["allocatable"]["pods"]) {
-        into_.lose("nodes lack fields that every real node has, so taints or limits may be missing",
-                   into_.agents.back().name, {Errs::Either, 0, 1});
+        into_.add_loss(
+            "nodes lack fields that every real node has, so taints or limits may be missing",
+            into_.agents.back().name, {Errs::Either, 0, 1});
       }
     } else if (kind == "DaemonSet") {
       daemon_sets_[name] = read_daemon_set(object, space);
@@ -149,11 +150,11 @@ class ClusterReader {
     } else if (kind == "MutatingWebhookConfiguration") {
       webhooks_[read_value(metadata["name"])] = Webhook::read(object);
     } else if (kind == kUnknownKind) {
-      into_.remark("left out objects without a kind", name);
+      into_.add_remark("left out objects without a kind", name);
     } else if (kind == "CSINode") {
       add_attach_limits(object);
     } else if ((custom && kind != "ScaledObject") || !facts_.read(object, kind, space)) {
-      into_.remark("left out objects that do not decide where pods run", std::string(kind));
+      into_.add_remark("left out objects that do not decide where pods run", std::string(kind));
     }
   }
 
@@ -161,20 +162,20 @@ class ClusterReader {
     into_.has_task_list = has("Pod");
     into_.preemption = true;
     facts_.bind_claims();
-    settle_cards();
-    settle_webhooks();
+    resolve_gpus();
+    resolve_webhooks();
     // Every complete list of priority classes contains `system-node-critical`.
     if (facts_.find("PriorityClass", "system-node-critical") != nullptr)
       facts_.add(kListedFact, "PriorityClass");
     if (has("RuntimeClass")) facts_.add(kListedFact, "RuntimeClass");
-    for (const PodGroup& group : groups_) facts_.learn(group.shape);
-    settle_replacements(groups_, owners_, facts_);
+    for (const PodGroup& group : groups_) facts_.infer_from_pod(group.shape);
+    resolve_replacements(groups_, owners_, facts_);
     add_idle_daemons(groups_, daemon_sets_, facts_);
-    drop_own_labels(groups_, budgets_, facts_);
+    drop_unique_labels(groups_, budgets_, facts_);
     for (PodGroup& group : groups_) group.needs = facts_.resolve(group.shape);
     round_nodes();
-    settle_daemons(groups_, daemon_sets_, into_);
-    into_.budgets = settle_budgets(groups_, budgets_);
+    resolve_daemons(groups_, daemon_sets_, into_);
+    into_.budgets = resolve_budgets(groups_, budgets_);
     check_claims();
     check_completeness();
     check_admission();
@@ -205,30 +206,31 @@ class ClusterReader {
     const bool terminating = static_cast<bool>(metadata["deletionTimestamp"]);
     if (is_one_of(status["phase"].text(), {"Succeeded", "Failed"}) ||
         (terminating && node.empty())) {
-      return into_.remark("left out pods that have ended", name);
+      return into_.add_remark("left out pods that have ended", name);
     }
     if (node.empty() && !pod["spec"]["schedulingGates"].items().empty()) {
-      return into_.lose("left out pods that wait at scheduling gates", name, {Errs::Optimistic, 1});
+      return into_.add_loss("left out pods that wait at scheduling gates", name,
+                            {Errs::Optimistic, 1});
     }
     std::unordered_set<std::string>& names = pods_[space];
     if (!names.insert(name).second)
-      return into_.remark("left out pods that are listed again", name);
+      return into_.add_remark("left out pods that are listed again", name);
     if (node.empty() && !status["nominatedNodeName"].text().empty()) {
-      into_.lose("no capacity is kept for waiting pods that have preempted others", name,
-                 {Errs::Optimistic, 1});
+      into_.add_loss("no capacity is kept for waiting pods that have preempted others", name,
+                     {Errs::Optimistic, 1});
     }
     const PodOwner owner = owner_of(metadata, node);
     const bool ready = !node.empty() && is_ready(status);
     const bool changed = metadata["generation"].integer(0, INT64_MAX) > 1;
     const std::string_view mark =
-        terminating ? "" : keeping_mark(metadata["annotations"], owner.kind);
-    const std::string_view tie = is_tied_by_operator(metadata, owner.kind, node) ? node : "";
-    print_.assign({node.empty() ? 'w' : '-', ready ? 'r' : '-', terminating ? 't' : '-',
-                   changed ? 'c' : '-'});
+        terminating ? "" : no_evict_annotation(metadata["annotations"], owner.kind);
+    const std::string_view tie = is_pinned_by_operator(metadata, owner.kind, node) ? node : "";
+    fingerprint_.assign({node.empty() ? 'w' : '-', ready ? 'r' : '-', terminating ? 't' : '-',
+                         changed ? 'c' : '-'});
     for (const std::string_view part : {std::string_view(space), owner.kind, owner.name, mark, tie})
-      print_.append(part) += '\0';
-    append_fingerprint(print_, pod, owner.kind != "DaemonSet" || node.empty());
-    const auto [known, is_new] = group_of_.try_emplace(print_, groups_.size());
+      fingerprint_.append(part) += '\0';
+    append_fingerprint(fingerprint_, pod, owner.kind != "DaemonSet" || node.empty());
+    const auto [known, is_new] = group_of_.try_emplace(fingerprint_, groups_.size());
     if (is_new) {
       groups_.push_back({.shape = read_pod(pod, owner.kind, space),
                          .owner_kind = std::string(owner.kind),
@@ -243,7 +245,7 @@ class ClusterReader {
       shape.node = tie;
       apply_state(groups_.back());
       if (!pod["spec"]["schedulerName"]) {
-        shape.standing_losses["pods lack fields that every real pod has, so rules may be missing"] =
+        shape.shared_losses["pods lack fields that every real pod has, so rules may be missing"] =
             Errs::Either;
       }
     }
@@ -258,7 +260,7 @@ class ClusterReader {
     for (const Field hard : object["spec"]["hard"].members()) {
       const std::string key(hard.key());
       if (pod_quota_key(key).empty())
-        into_.remark("left out quotas for objects other than pods", key);
+        into_.add_remark("left out quotas for objects other than pods", key);
     }
     const PodQuota quota = PodQuota::read(object);
     for (const auto& [key, amount] : quota.hard) {
@@ -283,14 +285,14 @@ class ClusterReader {
   // Decides how GPUs are represented. The GPUs of all vendors are counted in `gpus`. If the cluster
   // has several GPU resources, each also stays as a separate scalar. If it has only one, that
   // scalar is removed.
-  void settle_cards() {
+  void resolve_gpus() {
     std::set<std::string> names;
     const auto note = [&](const Amounts& amounts) {
       for (const auto& [name, amount] : amounts) {
         if (is_gpu(name)) names.insert(name);
       }
     };
-    for (const SeenAgent& agent : into_.agents) note(agent.total.others);
+    for (const SnapshotAgent& agent : into_.agents) note(agent.total.others);
     if (names.empty()) {
       for (const PodGroup& group : groups_) note(group.shape.requests);
       for (const auto& [space, quota] : into_.quotas) note(quota.limits);
@@ -298,16 +300,16 @@ class ClusterReader {
     if (names.size() != 1) return;
     const std::string& name = *names.begin();
     facts_.add(kCardsFact, name);
-    for (SeenAgent& agent : into_.agents) agent.total.others.erase(name);
+    for (SnapshotAgent& agent : into_.agents) agent.total.others.erase(name);
     for (auto& [space, quota] : into_.quotas) {
       if (const auto limit = quota.limits.extract(name)) quota.limits["gpus"] = limit.mapped();
     }
   }
 
-  void settle_webhooks() {
+  void resolve_webhooks() {
     for (auto& [name, hooks] : webhooks_) {
       if (is_harmless_webhook(name, into_.agents)) {
-        into_.remark("left out well-known webhooks that do not change where pods run", name);
+        into_.add_remark("left out well-known webhooks that do not change where pods run", name);
       } else {
         facts_.add_webhooks(name, std::move(hooks));
       }
@@ -351,14 +353,14 @@ class ClusterReader {
   // the smallest of their sizes.
   void round_nodes() {
     std::set<std::string> reduced;
-    for (const auto size : {&SeenAmounts::mem, &SeenAmounts::disk}) {
+    for (const auto size : {&SnapshotAmounts::mem, &SnapshotAmounts::disk}) {
       const bool matters = std::ranges::any_of(
           groups_, [&](const PodGroup& group) { return group.needs.*size % 1000 != 0; });
       // The exact sizes, grouped by their whole MiB.
       std::map<std::int64_t, std::set<std::int64_t>> sizes;
-      for (const SeenAgent& agent : into_.agents)
+      for (const SnapshotAgent& agent : into_.agents)
         sizes[agent.total.*size / 1000].insert(agent.total.*size);
-      for (SeenAgent& agent : into_.agents) {
+      for (SnapshotAgent& agent : into_.agents) {
         std::int64_t& own = agent.total.*size;
         const std::int64_t kept = matters ? *sizes[own / 1000].begin() : own / 1000 * 1000;
         if (matters && kept < own) reduced.insert(agent.name);
@@ -366,8 +368,8 @@ class ClusterReader {
       }
     }
     for (const std::string& name : reduced)
-      into_.lose("nodes that differ by less than a MiB have the size of the smallest", name,
-                 {Errs::Pessimistic, 0, 1});
+      into_.add_loss("nodes that differ by less than a MiB have the size of the smallest", name,
+                     {Errs::Pessimistic, 0, 1});
   }
 
   void check_pod_list() {
@@ -377,13 +379,13 @@ class ClusterReader {
     }
     const std::size_t nodes = into_.agents.size();
     if (pods_.size() == 1 || (!pods_.contains("kube-system") && !pods_.contains("openshift-dns"))) {
-      into_.lose(
+      into_.add_loss(
           "the pods are all in one namespace, or none is in kube-system, so others may be missing; "
           "use `kubectl get -A`",
           "", {Errs::Optimistic, 0, nodes});
     } else if (2 * used.size() < nodes) {
-      into_.lose("most nodes have no pod at all, so pods may be missing", "",
-                 {Errs::Optimistic, 0, nodes - used.size()});
+      into_.add_loss("most nodes have no pod at all, so pods may be missing", "",
+                     {Errs::Optimistic, 0, nodes - used.size()});
     }
   }
 
@@ -398,25 +400,25 @@ class ClusterReader {
     const bool asked_for_all = has("PriorityClass") && has("Namespace") && has("CSINode");
     if (pods > 0 && !has("PodDisruptionBudget")) {
       if (!asked_for_all) {
-        into_.lose("disruption budgets can forbid a drain, if `kubectl get pdb -A` lists any", "",
-                   {Errs::Optimistic, pods}, {.of_evictions = true});
+        into_.add_loss("disruption budgets can forbid a drain, if `kubectl get pdb -A` lists any",
+                       "", {Errs::Optimistic, pods}, {.of_evictions = true});
       } else {
-        into_.remark(
+        into_.add_remark(
             "the files have no disruption budgets, so the cluster is assumed to have none");
       }
     }
     if (!asked_for_all && !(has("ResourceQuota") && has("LimitRange"))) {
-      into_.lose(
+      into_.add_loss(
           "quotas and limit ranges can stop pods, if `kubectl get quota,limits -A` lists any", "",
           {Errs::Optimistic, pods});
     } else if (!has("Namespace")) {
-      into_.lose("Pod Security can stop pods; add `namespaces` to `kubectl get`", "",
-                 {Errs::Optimistic, pods});
+      into_.add_loss("Pod Security can stop pods; add `namespaces` to `kubectl get`", "",
+                     {Errs::Optimistic, pods});
     }
     for (const auto& [kind, complete] : has_last_page_) {
       if (!complete)
-        into_.lose("a list from the API server lacks its last page", kind,
-                   {Errs::Either, 0, into_.agents.size()});
+        into_.add_loss("a list from the API server lacks its last page", kind,
+                       {Errs::Either, 0, into_.agents.size()});
     }
   }
 
@@ -438,7 +440,8 @@ class ClusterReader {
       }
       if (!fact.constraints.empty())
         losses["only manifests get the node selector of their namespace"] = Errs::Optimistic;
-      for (const auto& [text, errs] : losses) into_.lose(text, space, {errs}, {.roles = {space}});
+      for (const auto& [text, errs] : losses)
+        into_.add_loss(text, space, {errs}, {.roles = {space}});
     }
   }
 
@@ -446,15 +449,17 @@ class ClusterReader {
     PodShape& pod = group.shape;
     const std::uint32_t rules = into_.add_rules(std::move(pod.rules));
     if (group.members.empty()) return;
-    SeenFramework& framework = into_.frameworks[pod.space];
+    SnapshotFramework& framework = into_.frameworks[pod.space];
     framework.name = framework.role = pod.space;
     framework.tasks.resize(pods_[pod.space].size());
     const LossScope scope{.rules = {rules}};
     const auto priority = static_cast<Priority>(pod.priority.value_or(0));
     if (priority > 0) into_.quotas[pod.space].priority_max = kPriorityMax;
     for (PodGroup::Member& member : group.members) {
-      for (const auto& [text, errs] : pod.standing_losses) into_.lose(text, member.name, {errs, 1});
-      for (const auto& [text, errs] : pod.losses) into_.lose(text, member.name, {errs, 1}, scope);
+      for (const auto& [text, errs] : pod.shared_losses)
+        into_.add_loss(text, member.name, {errs, 1});
+      for (const auto& [text, errs] : pod.losses)
+        into_.add_loss(text, member.name, {errs, 1}, scope);
       framework.tasks[member.position] = {
           .name = std::move(member.name),
           .agent = std::move(member.node),
@@ -469,7 +474,7 @@ class ClusterReader {
   std::vector<PodGroup> groups_;
   // Maps each pod fingerprint to the index of its group.
   std::unordered_map<std::string, std::size_t> group_of_;
-  std::string print_;
+  std::string fingerprint_;
   // The names of the pods in each namespace.
   std::unordered_map<std::string, std::unordered_set<std::string>> pods_;
   Owners owners_;

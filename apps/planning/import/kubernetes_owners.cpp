@@ -22,7 +22,7 @@ bool matches_killed_container(Field codes) {
 std::string_view action_for_eviction(Field policy, Owner& job) {
   for (const Field rule : policy["rules"].items()) {
     if (matches_killed_container(rule["onExitCodes"]))
-      job.doubt = "exit codes decide whether Jobs replace evicted pods";
+      job.loss_text = "exit codes decide whether Jobs replace evicted pods";
     for (const Field condition : rule["onPodConditions"].items()) {
       if (condition["type"].text() == "DisruptionTarget" &&
           (!condition["status"] || content_key(condition["status"].scalar()) == "true"))
@@ -47,7 +47,7 @@ void read_job_limits(Field spec, Field status, Owner& job) {
   } else if (per_index == 0) {
     job.refusal = "its Job fails, as its backoffLimitPerIndex is 0";
   } else if (per_index && failed >= *per_index) {
-    job.doubt = "pods of Jobs may have reached their backoffLimitPerIndex";
+    job.loss_text = "pods of Jobs may have reached their backoffLimitPerIndex";
   }
 }
 
@@ -57,21 +57,21 @@ std::optional<Owner> read_owner(Field object, std::string_view kind, const std::
   const Field spec = object["spec"];
   const Field status = object["status"];
   if (spec["replicas"].integer() == 0 || status["completionTime"]) return std::nullopt;
-  Owner made;
-  if (kind == "Job") read_job_limits(spec, status, made);
-  if (object["metadata"]["deletionTimestamp"]) made.refusal = "its owner is being deleted";
+  Owner owner;
+  if (kind == "Job") read_job_limits(spec, status, owner);
+  if (object["metadata"]["deletionTimestamp"]) owner.refusal = "its owner is being deleted";
   const Field pod = spec["template"];
-  if (!pod["spec"]["containers"]) return made;
+  if (!pod["spec"]["containers"]) return owner;
   Labels labels;
   if (const std::string revision = status["updateRevision"].scalar(); !revision.empty()) {
     labels.push_back({kRevisionLabel, revision});
     if (spec["updateStrategy"]["rollingUpdate"]["partition"].integer() > 0)
-      made.only_revision = revision;
+      owner.only_revision = revision;
   }
-  made.pod = read_template(pod, kind, space, labels);
+  owner.pod = read_template(pod, kind, space, labels);
   for (const Field claim : spec["volumeClaimTemplates"].items())
-    std::erase(made.pod->claims, space + "/" + claim["metadata"]["name"].scalar());
-  return made;
+    std::erase(owner.pod->claims, space + "/" + claim["metadata"]["name"].scalar());
+  return owner;
 }
 
 }  // namespace meseta::planning::kubernetes

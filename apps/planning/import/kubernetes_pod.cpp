@@ -34,16 +34,17 @@ std::int64_t read_weight(Field preferred) {
   return preferred["weight"].integer(1, 100).value_or(1);
 }
 
-void read_pod_term(Field term, PodTerm made, PodShape& pod) {
-  if (term["namespaceSelector"] || !term["namespaces"].items().empty()) pod.names_spaces = true;
-  if ((made.apart || made.weight != 0) && !term["labelSelector"]) return;
-  made.neighbours = {read_term_selector(term, pod.rules.labels),
-                     node_property(read_key(term["topologyKey"]))};
-  for (const Field space : term["namespaces"].items()) made.spaces.push_back(read_value(space));
+void read_pod_term(Field term, PodTerm parsed, PodShape& pod) {
+  if (term["namespaceSelector"] || !term["namespaces"].items().empty()) pod.names_namespaces = true;
+  if ((parsed.is_anti_affinity || parsed.weight != 0) && !term["labelSelector"]) return;
+  parsed.neighbours = {read_term_selector(term, pod.rules.labels),
+                       node_property(read_key(term["topologyKey"]))};
+  for (const Field space : term["namespaces"].items())
+    parsed.namespaces.push_back(read_value(space));
   if (term["namespaceSelector"])
-    made.space_selector = read_label_selector(term["namespaceSelector"]);
-  if (made.spaces.empty() && !made.space_selector) made.spaces = {pod.space};
-  pod.terms.push_back(std::move(made));
+    parsed.namespace_selector = read_label_selector(term["namespaceSelector"]);
+  if (parsed.namespaces.empty() && !parsed.namespace_selector) parsed.namespaces = {pod.space};
+  pod.terms.push_back(std::move(parsed));
 }
 
 void read_affinity(Field affinity, PodShape& pod) {
@@ -54,9 +55,11 @@ void read_affinity(Field affinity, PodShape& pod) {
   }
   for (const bool apart : {false, true}) {
     const Field terms = affinity[apart ? "podAntiAffinity" : "podAffinity"];
-    for (const Field term : terms[kRequired].items()) read_pod_term(term, {.apart = apart}, pod);
+    for (const Field term : terms[kRequired].items())
+      read_pod_term(term, {.is_anti_affinity = apart}, pod);
     for (const Field one : terms[kPreferred].items())
-      read_pod_term(one["podAffinityTerm"], {.apart = apart, .weight = read_weight(one)}, pod);
+      read_pod_term(one["podAffinityTerm"], {.is_anti_affinity = apart, .weight = read_weight(one)},
+                    pod);
   }
 }
 
@@ -68,7 +71,7 @@ void read_spread(Field rule, PodShape& pod) {
   Selector tasks = read_term_selector(rule, pod.rules.labels);
   // In a spread constraint, an empty selector matches no pod. The rule is kept anyway, because the
   // node must still have the topology key.
-  tasks.push_back(tasks.empty() ? having(kNothing) : one_of(kNamespace, {pod.space}));
+  tasks.push_back(tasks.empty() ? having(kUnmatchableLabel) : one_of(kNamespace, {pod.space}));
   rules.push_back(
       {.tasks = std::move(tasks),
        .per = node_property(read_key(rule["topologyKey"])),
@@ -85,11 +88,11 @@ void read_host_ports(Field container, bool host_network, std::vector<placement::
       number = port["containerPort"].integer(0, UINT16_MAX).value_or(0);
     if (number == 0) continue;
     const std::string address(port["hostIP"].text());
-    placement::HostPort made{
+    placement::HostPort host_port{
         static_cast<std::uint32_t>(number),
         content_key(std::string(port["protocol"].choice({"TCP", "UDP", "SCTP"}))),
         address == "0.0.0.0" ? "" : address};
-    if (std::find(to.begin(), to.end(), made) == to.end()) to.push_back(std::move(made));
+    if (std::find(to.begin(), to.end(), host_port) == to.end()) to.push_back(std::move(host_port));
   }
 }
 
@@ -191,15 +194,15 @@ class Fingerprint {
 PodShape read_pod(Field pod, std::string_view owner_kind, const std::string& space,
                   const Labels& labels) {
   const Field spec = pod["spec"];
-  PodShape made{.space = space,
-                .priority_class = spec["priorityClassName"].scalar(),
-                .priority = spec["priority"].integer(INT32_MIN),
-                .resources = PodResources::read(spec),
-                .security_faults = read_security_faults(pod),
-                .runtime_class = spec["runtimeClassName"].scalar(),
-                .has_deadline = static_cast<bool>(spec["activeDeadlineSeconds"])};
-  made.requests = made.resources.resized(pod["status"]).scheduled();
-  placement::Rules& rules = made.rules;
+  PodShape shape{.space = space,
+                 .priority_class = spec["priorityClassName"].scalar(),
+                 .priority = spec["priority"].integer(INT32_MIN),
+                 .resources = PodResources::read(spec),
+                 .security_faults = read_security_faults(pod),
+                 .runtime_class = spec["runtimeClassName"].scalar(),
+                 .has_deadline = static_cast<bool>(spec["activeDeadlineSeconds"])};
+  shape.requests = shape.resources.resized(pod["status"]).scheduled();
+  placement::Rules& rules = shape.rules;
   rules.labels = read_labels(pod["metadata"]["labels"]);
   rules.labels.insert(rules.labels.begin(), {kNamespace, space});
   for (const placement::Label& label : labels) {
@@ -208,10 +211,10 @@ PodShape read_pod(Field pod, std::string_view owner_kind, const std::string& spa
   rules.constraints = read_node_labels(spec["nodeSelector"]);
   rules.tolerations = read_tolerations(spec["tolerations"]);
   rules.preempts = spec["preemptionPolicy"].choice({"PreemptLowerPriority", "Never"}) != "Never";
-  rules.prefers.assumed = scenario_text(made.resources.assumed());
+  rules.prefers.assumed = scenario_text(shape.resources.assumed());
   rules.prefers.default_spread = has_default_spread(pod, owner_kind);
-  read_affinity(spec["affinity"], made);
-  for (const Field rule : spec["topologySpreadConstraints"].items()) read_spread(rule, made);
+  read_affinity(spec["affinity"], shape);
+  for (const Field rule : spec["topologySpreadConstraints"].items()) read_spread(rule, shape);
   const bool host_network = spec["hostNetwork"].is_true();
   for (const Field container : spec["initContainers"].items()) {
     if (container["restartPolicy"].text() == "Always")
@@ -219,16 +222,16 @@ PodShape read_pod(Field pod, std::string_view owner_kind, const std::string& spa
   }
   for (const Field container : spec["containers"].items())
     read_host_ports(container, host_network, rules.host_ports);
-  for (const Field volume : spec["volumes"].items()) read_pod_volume(volume, made);
-  read_pod_losses(spec, made);
-  return made;
+  for (const Field volume : spec["volumes"].items()) read_pod_volume(volume, shape);
+  read_pod_losses(spec, shape);
+  return shape;
 }
 
 PodShape read_template(Field pod, std::string_view owner_kind, const std::string& space,
                        const Labels& labels) {
-  PodShape made = read_pod(pod, owner_kind, space, labels);
-  made.node = read_value(pod["spec"]["nodeName"]);
-  return made;
+  PodShape shape = read_pod(pod, owner_kind, space, labels);
+  shape.node = read_value(pod["spec"]["nodeName"]);
+  return shape;
 }
 
 void make_daemon(Field spec, placement::Rules& rules) {

@@ -17,13 +17,13 @@ namespace meseta::planning::kubernetes {
 
 inline constexpr const char* kRequired = "requiredDuringSchedulingIgnoredDuringExecution";
 
-// A pod affinity or anti-affinity term. It applies to pods in the namespaces that `spaces` lists or
-// that `space_selector` selects.
+// A pod affinity or anti-affinity term. It applies to pods in the namespaces that `namespaces`
+// lists or that `namespace_selector` selects.
 struct PodTerm {
-  bool apart = false;
+  bool is_anti_affinity = false;
   placement::Neighbours neighbours;
-  std::vector<std::string> spaces;
-  std::optional<Selector> space_selector;
+  std::vector<std::string> namespaces;
+  std::optional<Selector> namespace_selector;
   std::int64_t weight = 0;  // The weight of a preferred term, or 0 if the term is required.
 
   friend bool operator==(const PodTerm&, const PodTerm&) = default;
@@ -50,11 +50,11 @@ struct PodShape {
   std::string node;
   bool has_deadline = false;
   // True if one of the pod's affinity terms lists or selects namespaces.
-  bool names_spaces = false;
+  bool names_namespaces = false;
   // The import losses that matter only if a plan has to place this pod.
   std::map<std::string, Errs> losses;
   // The import losses that also affect the placement of other pods.
-  std::map<std::string, Errs> standing_losses;
+  std::map<std::string, Errs> shared_losses;
 };
 
 template <class Item>

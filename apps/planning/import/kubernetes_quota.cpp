@@ -36,7 +36,7 @@ bool is_in_scopes(const Selector& scopes, const PodShape& pod) {
   Labels own{{best_effort ? "BestEffort" : "NotBestEffort", ""},
              {pod.has_deadline ? "Terminating" : "NotTerminating", ""}};
   if (!pod.priority_class.empty()) own.push_back({"PriorityClass", pod.priority_class});
-  if (pod.names_spaces) own.push_back({"CrossNamespacePodAffinity", ""});
+  if (pod.names_namespaces) own.push_back({"CrossNamespacePodAffinity", ""});
   return selects_labels(scopes, own);
 }
 
@@ -58,30 +58,30 @@ void add_charges(Amounts& to, const Amounts& charge, std::int64_t pods) {
 
 PodQuota PodQuota::read(Field quota) {
   const Field spec = quota["spec"];
-  PodQuota made{.hard = read_quota_amounts(spec["hard"]),
-                .used = read_quota_amounts(quota["status"]["used"])};
-  for (const Field scope : spec["scopes"].items()) made.scopes.push_back(having(read_key(scope)));
+  PodQuota parsed{.hard = read_quota_amounts(spec["hard"]),
+                  .used = read_quota_amounts(quota["status"]["used"])};
+  for (const Field scope : spec["scopes"].items()) parsed.scopes.push_back(having(read_key(scope)));
   for (const Field one : spec["scopeSelector"]["matchExpressions"].items())
-    made.scopes.push_back(read_expression(one, read_key(one["scopeName"])));
-  return made;
+    parsed.scopes.push_back(read_expression(one, read_key(one["scopeName"])));
+  return parsed;
 }
 
 PodQuota PodQuota::of_fact(const Labels& fact) {
-  return {kept_amounts(fact, ".hard:"), kept_amounts(fact, ".used:"),
-          kept_selector(fact, ".scope:")};
+  return {decode_amounts(fact, ".hard:"), decode_amounts(fact, ".used:"),
+          decode_selector(fact, ".scope:")};
 }
 
 Labels PodQuota::fact() const {
-  Labels made;
-  keep_amounts(hard, ".hard:", made);
-  keep_amounts(used, ".used:", made);
-  keep_selector(scopes, ".scope:", made);
-  return made;
+  Labels labels;
+  encode_amounts(hard, ".hard:", labels);
+  encode_amounts(used, ".used:", labels);
+  encode_selector(scopes, ".scope:", labels);
+  return labels;
 }
 
 Amounts PodQuota::charge(const PodShape& pod) const {
-  Amounts made;
-  if (!is_in_scopes(scopes, pod)) return made;
+  Amounts amounts;
+  if (!is_in_scopes(scopes, pod)) return amounts;
   for (const auto& [key, most] : hard) {
     const std::string name = resource_of_key(key);
     std::int64_t amount = counts_pods(key) ? 1 : amount_in(pod.requests, name);
@@ -89,9 +89,9 @@ Amounts PodQuota::charge(const PodShape& pod) const {
       amount = amount_in(pod.resources.total_limits(), name);
       if (amount > 0) amount += amount_in(pod.resources.overhead, name);
     }
-    if (amount > 0) made[key] = amount;
+    if (amount > 0) amounts[key] = amount;
   }
-  return made;
+  return amounts;
 }
 
 std::string PodQuota::refusal(const PodShape& pod) const {

@@ -21,7 +21,7 @@ struct PodQuota {
   [[nodiscard]] std::string refusal(const PodShape& pod) const;
   // Returns how much of the quota for `key` is left. The result is negative if the quota is
   // exceeded.
-  [[nodiscard]] std::int64_t room(const std::string& key) const {
+  [[nodiscard]] std::int64_t remaining(const std::string& key) const {
     return amount_in(hard, key) - amount_in(used, key);
   }
   // Returns true if the import turns this key into a limit of the namespace's role, which every

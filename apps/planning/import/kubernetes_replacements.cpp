@@ -34,15 +34,15 @@ bool has_more_than(const PodShape& pod, const PodShape& next) {
 // Adds the pod's required anti-affinity and host ports to its replacement `next`. These rules keep
 // other pods away while the present pod runs, so the resulting rule set must have the rules of both
 // pods.
-void merge_repelling_rules(PodShape& pod, PodShape& next) {
-  const auto repels = [](const PodTerm& term) { return term.apart && term.weight == 0; };
+void merge_exclusion_rules(PodShape& pod, PodShape& next) {
+  const auto repels = [](const PodTerm& term) { return term.is_anti_affinity && term.weight == 0; };
   std::erase_if(pod.terms, std::not_fn(repels));
   std::vector<PodTerm> terms = next.terms;
   std::erase_if(terms, std::not_fn(repels));
   if (terms == pod.terms && next.rules.host_ports == pod.rules.host_ports) return;
   add_missing(next.terms, pod.terms);
   add_missing(next.rules.host_ports, pod.rules.host_ports);
-  pod.standing_losses
+  pod.shared_losses
       ["pods have their own host ports and anti-affinity, and also those of their changed "
        "templates"] = Errs::Pessimistic;
 }
@@ -83,7 +83,7 @@ void take_rules(PodGroup& group, PodShape next, std::string refusal) {
           ["replacements keep the labels of their pods, though their templates have others"] =
           Errs::Either;
   }
-  merge_repelling_rules(pod, next);
+  merge_exclusion_rules(pod, next);
   note_new_requests(group, next);
   next.rules.name = std::move(pod.rules.name);
   next.rules.labels = std::move(pod.rules.labels);
@@ -112,7 +112,7 @@ class Replacer {
       if (gets_replacement(group)) replace(group);
     }
     for (const Growth& one : growths_) {
-      if (grown_[one.quota][one.key] <= one.room) continue;
+      if (grown_[one.quota][one.key] <= one.remaining) continue;
       one.pod->losses["quotas have room for the larger replacements of only some pods"] =
           Errs::Optimistic;
     }
@@ -123,7 +123,7 @@ class Replacer {
     PodShape* pod;
     std::string quota;
     std::string key;
-    std::int64_t room;
+    std::int64_t remaining;
   };
 
   // Computes how much of each quota is used. It starts from the quota's status, which also counts
@@ -180,10 +180,11 @@ class Replacer {
       const Amounts freed = quota.charge(group.shape);
       for (const auto& [key, amount] : quota.charge(next)) {
         const std::int64_t more = amount - amount_in(freed, key);
-        if (more > quota.room(key)) return "a quota refuses it: it exceeds " + public_name(key);
+        if (more > quota.remaining(key))
+          return "a quota refuses it: it exceeds " + public_name(key);
         if (more <= 0 || quota.limits_role(key)) continue;
         add_charges(grown_[name], {{key, more}}, std::ssize(group.members));
-        growths_.push_back({&group.shape, name, key, quota.room(key)});
+        growths_.push_back({&group.shape, name, key, quota.remaining(key)});
       }
     }
     return "";
@@ -207,7 +208,7 @@ class Replacer {
     if (refusal.empty()) refusal = quota_refusal(group, next);
     compare_priority(group.shape, next);
     if (owner != nullptr && !owner->refusal.empty()) refusal = owner->refusal;
-    if (owner != nullptr && !owner->doubt.empty()) next.losses[owner->doubt] = Errs::Either;
+    if (owner != nullptr && !owner->loss_text.empty()) next.losses[owner->loss_text] = Errs::Either;
     if (group.owner_kind == "Job" && refusal.empty()) {
       if (owner == nullptr) {
         next.losses["an eviction can make a Job fail; add `jobs` to `kubectl get`"] =
@@ -231,7 +232,7 @@ class Replacer {
 
 }  // namespace
 
-void settle_replacements(std::vector<PodGroup>& groups, const Owners& owners, Facts& facts) {
+void resolve_replacements(std::vector<PodGroup>& groups, const Owners& owners, Facts& facts) {
   Replacer(owners, facts).run(groups);
 }
 

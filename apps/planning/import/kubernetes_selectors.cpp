@@ -70,7 +70,7 @@ std::string node_property(std::string key) {
 Condition having(std::string key) { return {.property = std::move(key)}; }
 
 Condition one_of(std::string key, std::vector<std::string> values) {
-  if (values.empty()) return having(kNothing);
+  if (values.empty()) return having(kUnmatchableLabel);
   std::sort(values.begin(), values.end());
   values.erase(std::unique(values.begin(), values.end()), values.end());
   return {std::move(key), values.size() == 1 ? Condition::Kind::Equals : Condition::Kind::In, false,
@@ -98,16 +98,16 @@ Condition read_expression(Field expression, std::string key) {
   std::vector<std::string> values;
   for (const Field value : expression["values"].items()) values.push_back(read_value(value));
   if (values.empty()) expression["values"].refuse("at least one value");
-  Condition made = one_of(std::move(key), std::move(values));
-  made.negated = test == "NotIn";
-  if (test != "Gt" && test != "Lt") return made;
-  if (!placement::integer_of(made.text)) return having(kNothing);
-  made.kind = test == "Gt" ? Condition::Kind::Greater : Condition::Kind::Less;
-  return made;
+  Condition condition = one_of(std::move(key), std::move(values));
+  condition.negated = test == "NotIn";
+  if (test != "Gt" && test != "Lt") return condition;
+  if (!placement::integer_of(condition.text)) return having(kUnmatchableLabel);
+  condition.kind = test == "Gt" ? Condition::Kind::Greater : Condition::Kind::Less;
+  return condition;
 }
 
 Selector read_label_selector(Field selector) {
-  if (!selector) return {having(kNothing)};
+  if (!selector) return {having(kUnmatchableLabel)};
   for (const Field part : selector.members()) {
     if (is_one_of(part.key(), {"matchLabels", "matchExpressions"})) continue;
     part.refuse("only matchLabels and matchExpressions in a selector");
@@ -135,7 +135,7 @@ Selector parse_node_labels(std::string text) {
     const std::string key(pair.substr(0, sign));
     const std::string value(pair.substr(sign + 1));
     if (sign == 0 || sign == std::string_view::npos || !is_label_text(key) || !is_label_text(value))
-      return {having(kNothing)};
+      return {having(kUnmatchableLabel)};
     all.push_back(one_of(node_property(key), {value}));
   }
   return all;
@@ -159,7 +159,7 @@ std::vector<Selector> read_node_terms(Field selector) {
     Selector all = read_node_term(term);
     if (!all.empty()) any.push_back(std::move(all));
   }
-  if (selector && any.empty()) any.push_back({having(kNothing)});
+  if (selector && any.empty()) any.push_back({having(kUnmatchableLabel)});
   return any;
 }
 
@@ -181,10 +181,10 @@ std::vector<placement::Toleration> read_tolerations(Field list) {
                   {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"})) {
       continue;
     }
-    placement::Toleration& made = all.emplace_back();
-    made.key = read_value(one["key"]);
-    if (test == "Equal") made.value = read_value(one["value"]);
-    if (!effect.empty()) made.effect = effect_of(effect);
+    placement::Toleration& toleration = all.emplace_back();
+    toleration.key = read_value(one["key"]);
+    if (test == "Equal") toleration.value = read_value(one["value"]);
+    if (!effect.empty()) toleration.effect = effect_of(effect);
   }
   return all;
 }

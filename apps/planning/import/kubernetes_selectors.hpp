@@ -21,7 +21,7 @@ using placement::Selector;
 inline constexpr const char* kNamespace = ".namespace";
 inline constexpr const char* kTerminating = ".terminating";
 // A label that no task and no agent has, for conditions that must never match.
-inline constexpr const char* kNothing = ".nothing";
+inline constexpr const char* kUnmatchableLabel = ".nothing";
 
 // These two functions read a label's key and value. They record an error for characters that the
 // API server would refuse.

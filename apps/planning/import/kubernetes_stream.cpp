@@ -22,7 +22,7 @@ constexpr std::size_t kObjectBytesMax = 64U << 20U;
 constexpr int kFolderDepthMax = 2;
 constexpr std::size_t kUnfinished = std::string_view::npos;
 
-std::string_view behind(std::string_view text, std::string_view characters) {
+std::string_view skip_leading(std::string_view text, std::string_view characters) {
   return text.substr(std::min(text.size(), text.find_first_not_of(characters)));
 }
 
@@ -56,8 +56,8 @@ std::size_t value_length(std::string_view text) {
 // Returns true if the text is JSON. YAML can begin with a bracket too, so this also requires a
 // quoted key.
 bool is_json(std::string_view head) {
-  head = behind(head, "[ \t\r\n");
-  return head.starts_with('{') && behind(head.substr(1), " \t\r\n").starts_with('"');
+  head = skip_leading(head, "[ \t\r\n");
+  return head.starts_with('{') && skip_leading(head.substr(1), " \t\r\n").starts_with('"');
 }
 
 // Records an error if `kind` is malformed, or is a misspelling of a well-known kind, such as `pod`.
@@ -138,7 +138,7 @@ class JsonObjects {
  private:
   bool skip_blanks() {
     do {
-      text_.consume(text_.view().size() - behind(text_.view(), " \t\r\n").size());
+      text_.consume(text_.view().size() - skip_leading(text_.view(), " \t\r\n").size());
     } while (text_.view().empty() && text_.more());
     return !text_.view().empty();
   }
@@ -169,13 +169,13 @@ class JsonObjects {
         return text.substr(0, length);
       }
       if (text.size() > kObjectBytesMax) return invalid("a value is larger than 64 MiB");
-    } while (read_twice_as_much());
+    } while (grow_buffer());
     return invalid("the text is cut off");
   }
 
   // Doubles the buffered text, and returns false if there is no more input. An incomplete value is
   // scanned again from its start, so smaller steps would take quadratic time.
-  bool read_twice_as_much() {
+  bool grow_buffer() {
     const std::size_t before = text_.view().size();
     while (text_.more() && text_.view().size() < std::min(2 * before, kObjectBytesMax + 1)) {
     }
@@ -278,7 +278,7 @@ bool has_objects(std::string_view head) {
   if (is_json(head)) {
     head.remove_prefix(head.find('{') + 1);
     for (bool is_key = true;; is_key = !is_key) {
-      head = behind(head, ":, \t\r\n");
+      head = skip_leading(head, ":, \t\r\n");
       const std::size_t length = value_length(head);
       if (length == 0 || length == kUnfinished) return false;
       if (is_key && tells(head.substr(1, length - 2))) return true;
@@ -287,10 +287,10 @@ bool has_objects(std::string_view head) {
   }
   while (!head.empty()) {
     const std::string_view line = head.substr(0, head.find('\n'));
-    const std::string_view key = behind(line.substr(0, line.find(':')), "-[{ \"'");
+    const std::string_view key = skip_leading(line.substr(0, line.find(':')), "-[{ \"'");
     if (line.starts_with("services:") || line.starts_with("jobs:")) return false;
     if (key.starts_with("apiVersion") || (tells(key) && !line.starts_with(' '))) return true;
-    head = behind(head.substr(line.size()), "\n");
+    head = skip_leading(head.substr(line.size()), "\n");
   }
   return false;
 }

@@ -42,43 +42,43 @@ void read_volume_labels(Field labels, Facts::Fact& volume) {
 }
 
 Facts::Fact read_volume(Field volume) {
-  Facts::Fact made;
+  Facts::Fact fact;
   const Field spec = volume["spec"];
   if (const Field required = spec["nodeAffinity"]["required"])
-    made.volumes = {{read_node_terms(required)}};
-  read_volume_labels(volume["metadata"]["labels"], made);
+    fact.volumes = {{read_node_terms(required)}};
+  read_volume_labels(volume["metadata"]["labels"], fact);
   std::string driver = spec["csi"]["driver"].scalar();
   if (spec["awsElasticBlockStore"]) driver = "ebs.csi.aws.com";
   if (spec["gcePersistentDisk"]) driver = "pd.csi.storage.gke.io";
   if (spec["azureDisk"]) driver = "disk.csi.azure.com";
   if (spec["cinder"]) driver = "cinder.csi.openstack.org";
-  if (!driver.empty()) made.labels = {{".driver", driver}};
-  return made;
+  if (!driver.empty()) fact.labels = {{".driver", driver}};
+  return fact;
 }
 
 Facts::Fact read_claim(Field claim) {
-  Facts::Fact made;
+  Facts::Fact fact;
   if (const std::string volume = claim["spec"]["volumeName"].scalar(); !volume.empty()) {
-    made.labels.push_back({".volume", volume});
+    fact.labels.push_back({".volume", volume});
   } else if (const StorageClassName name = storage_class_of(claim)) {
-    made.labels.push_back({".class", *name});
+    fact.labels.push_back({".class", *name});
   }
   const std::vector<Field> modes = claim["spec"]["accessModes"].items();
   if (modes.size() == 1 && modes[0].text().starts_with("ReadWriteOnce")) {
-    made.labels.push_back({".once", modes[0].text().ends_with("Pod") ? "pod" : "node"});
+    fact.labels.push_back({".once", modes[0].text().ends_with("Pod") ? "pod" : "node"});
   }
-  return made;
+  return fact;
 }
 
 Facts::Fact read_storage_class(Field storage) {
-  Facts::Fact made;
+  Facts::Fact fact;
   if (storage["metadata"]["annotations"]["storageclass.kubernetes.io/is-default-class"].scalar() ==
       "true") {
-    made.labels.push_back({".default", storage["metadata"]["creationTimestamp"].scalar()});
+    fact.labels.push_back({".default", storage["metadata"]["creationTimestamp"].scalar()});
   }
   if (storage["volumeBindingMode"].text() == "WaitForFirstConsumer" &&
       storage["provisioner"].text() != "kubernetes.io/no-provisioner") {
-    made.labels.push_back({".follows-pod", "true"});
+    fact.labels.push_back({".follows-pod", "true"});
   }
   std::vector<Selector> any;
   for (const Field term : storage["allowedTopologies"].items()) {
@@ -88,13 +88,13 @@ Facts::Fact read_storage_class(Field storage) {
       for (const Field value : one["values"].items()) values.push_back(read_value(value));
       all.push_back(one_of(node_property(read_key(one["key"])), std::move(values)));
     }
-    if (all.empty()) all.push_back(having(kNothing));
+    if (all.empty()) all.push_back(having(kUnmatchableLabel));
   }
-  if (!any.empty()) made.volumes = {{std::move(any)}};
-  return made;
+  if (!any.empty()) fact.volumes = {{std::move(any)}};
+  return fact;
 }
 
-void add_reach(const Facts::Fact& fact, std::vector<placement::BoundVolume>& to) {
+void add_bound_volumes(const Facts::Fact& fact, std::vector<placement::BoundVolume>& to) {
   for (const placement::BoundVolume& volume : fact.volumes) {
     if (std::find(to.begin(), to.end(), volume) == to.end()) to.push_back(volume);
   }
@@ -157,7 +157,7 @@ void Facts::resolve_new_claim(const std::string* storage_class, PodShape& pod) c
         Errs::Optimistic;
     return;
   }
-  add_reach(*chosen, pod.rules.volumes);
+  add_bound_volumes(*chosen, pod.rules.volumes);
   pod.losses[find_label(chosen->labels, ".follows-pod") == nullptr
                  ? "the zones or nodes of the volumes that unbound claims will get are unknown"
                  : "the storage is assumed to have space for new volumes, and nodes to be able to "
@@ -168,7 +168,7 @@ void Facts::resolve_volumes(PodShape& pod) const {
   for (const std::string& name : pod.claims) {
     const Fact* const claim = find("PersistentVolumeClaim", name);
     if (claim != nullptr && find_label(claim->labels, ".bound") != nullptr) {
-      add_reach(*claim, pod.rules.volumes);
+      add_bound_volumes(*claim, pod.rules.volumes);
     } else if (claim != nullptr && find_label(claim->labels, ".volume") == nullptr) {
       resolve_new_claim(find_label(claim->labels, ".class"), pod);
     } else {

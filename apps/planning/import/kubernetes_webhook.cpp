@@ -29,23 +29,24 @@ std::vector<Labels> Webhook::read(Field configuration) {
     if (std::ranges::none_of(hook["rules"].items(), is_for_new_pods)) continue;
     Labels& fact = facts.emplace_back();
     if (const Field some = hook["namespaceSelector"])
-      keep_selector(read_label_selector(some), ".namespaces:", fact);
+      encode_selector(read_label_selector(some), ".namespaces:", fact);
     if (const Field some = hook["objectSelector"])
-      keep_selector(read_label_selector(some), ".pods:", fact);
+      encode_selector(read_label_selector(some), ".pods:", fact);
   }
   return facts;
 }
 
 Webhook::Webhook(const std::string& configuration, const Labels& fact)
     : loss(kWebhookLoss + configuration.substr(0, kWebhookNameBytesMax)),
-      spaces(kept_selector(fact, ".namespaces:")),
-      pods(kept_selector(fact, ".pods:")) {}
+      namespaces(decode_selector(fact, ".namespaces:")),
+      pods(decode_selector(fact, ".pods:")) {}
 
-bool is_harmless_webhook(const std::string& configuration, const std::vector<SeenAgent>& nodes) {
+bool is_harmless_webhook(const std::string& configuration,
+                         const std::vector<SnapshotAgent>& nodes) {
   // This webhook adds requests for network interfaces and addresses. Nodes have these resources
   // only if that feature is enabled, so the webhook is harmless if no node has them.
   if (configuration == "vpc-resource-mutating-webhook") {
-    return std::ranges::none_of(nodes, [](const SeenAgent& node) {
+    return std::ranges::none_of(nodes, [](const SnapshotAgent& node) {
       return std::ranges::any_of(node.total.others, [](const auto& one) {
         return one.first.starts_with("vpc.amazonaws.com/");
       });

@@ -20,13 +20,13 @@ struct Webhook {
   Webhook(const std::string& configuration, const Labels& fact);
 
   std::string loss;
-  Selector spaces;
+  Selector namespaces;
   Selector pods;
 };
 
 // Returns true if `configuration` is a cloud provider's webhook that is known to change nothing
 // that the scheduler looks at.
 [[nodiscard]] bool is_harmless_webhook(const std::string& configuration,
-                                       const std::vector<SeenAgent>& nodes);
+                                       const std::vector<SnapshotAgent>& nodes);
 
 }  // namespace meseta::planning::kubernetes

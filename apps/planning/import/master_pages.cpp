@@ -22,7 +22,7 @@ class PageNumbers {
 
   std::int64_t milli(Json value, const std::string& owner, const std::string& field) {
     const double scaled = number_in(value, "") * 1000;
-    if (value.is_number() && scaled >= 0 && scaled <= static_cast<double>(kSeenMilliMax)) {
+    if (value.is_number() && scaled >= 0 && scaled <= static_cast<double>(kSnapshotMilliMax)) {
       return std::llround(scaled);
     }
     fail(quote_input(owner) + ": " + field + " is " + quote_input(simdjson::minify(value)) +
@@ -86,36 +86,36 @@ MasterTask::State mesos_task_state(const std::string& name) {
 
 // Returns the field `name`, or else the field `other`. Protobuf's JSON form allows both snake_case
 // and camelCase for each field.
-Json spelled_field(Json object, std::string_view name, std::string_view other) {
+Json either_field(Json object, std::string_view name, std::string_view other) {
   return object_in(object, json_at(object, name) ? name : other);
 }
 
 placement::Condition offer_condition(Json constraint) {
   const Json selector = object_in(constraint, "selector");
-  placement::Condition made{
-      .property = text_in(spelled_field(selector, "attribute_name", "attributeName"), "")};
-  if (made.property.empty()) {
-    made.property = content_key(
-        text_in(spelled_field(selector, "pseudoattribute_type", "pseudoattributeType"), ""));
+  placement::Condition condition{
+      .property = text_in(either_field(selector, "attribute_name", "attributeName"), "")};
+  if (condition.property.empty()) {
+    condition.property = content_key(
+        text_in(either_field(selector, "pseudoattribute_type", "pseudoattributeType"), ""));
   }
   for (const auto& [name, predicate] : members_in(constraint, "predicate")) {
     const std::string test = content_key(name);
-    made.negated = test.find("not") != std::string::npos;
-    if (test.ends_with("equals")) made.kind = placement::Condition::Kind::Equals;
-    if (test.ends_with("matches")) made.kind = placement::Condition::Kind::Matches;
-    made.text = text_in(predicate, "value") + text_in(predicate, "regex");
+    condition.negated = test.find("not") != std::string::npos;
+    if (test.ends_with("equals")) condition.kind = placement::Condition::Kind::Equals;
+    if (test.ends_with("matches")) condition.kind = placement::Condition::Kind::Matches;
+    condition.text = text_in(predicate, "value") + text_in(predicate, "regex");
   }
-  return made;
+  return condition;
 }
 
 void read_offer_constraints(Json constraints, MasterFramework& to) {
   for (const auto& [role, of_role] :
-       members_in(spelled_field(constraints, "role_constraints", "roleConstraints"), "")) {
+       members_in(either_field(constraints, "role_constraints", "roleConstraints"), "")) {
     for (const Json group : list_in(of_role, "groups")) {
-      placement::Selector& made = to.offer_constraints[role].emplace_back();
+      placement::Selector& selector = to.offer_constraints[role].emplace_back();
       for (const Json one :
-           list_in(spelled_field(group, "attribute_constraints", "attributeConstraints"), "")) {
-        made.push_back(offer_condition(one));
+           list_in(either_field(group, "attribute_constraints", "attributeConstraints"), "")) {
+        selector.push_back(offer_condition(one));
       }
     }
   }
@@ -181,11 +181,13 @@ class MasterStateReader {
 
   // Adds a scalar resource to `to`. Returns false if the resource cannot be represented and is left
   // out.
-  bool add_scalar(const std::string& name, Json value, const std::string& owner, SeenAmounts& to) {
+  bool add_scalar(const std::string& name, Json value, const std::string& owner,
+                  SnapshotAmounts& to) {
     if (to.find(name) == nullptr) {
       const double number = value.is_number() ? number_in(value, "") : -1;
       if (number == 0) return true;
-      if (number < 0 || number * 1000 > kSeenMilliMax || name.ends_with("_revocable")) return false;
+      if (number < 0 || number * 1000 > kSnapshotMilliMax || name.ends_with("_revocable"))
+        return false;
     }
     to[name] += numbers_.milli(value, owner, name);
     return true;
@@ -202,7 +204,7 @@ class MasterStateReader {
       (reserved ? to.reserved_ports : to.ports) = mesos_ranges(entry);
       return;
     }
-    SeenAmounts amounts;
+    SnapshotAmounts amounts;
     if (!add_scalar(name, object_in(entry, "/scalar/value"), owner, amounts)) to.left_out = name;
     to.total += amounts;
     if (reserved) to.reserved[role] += amounts;
@@ -228,30 +230,30 @@ class MasterStateReader {
   }
 
   void read_agent(Json agent, Json info) {
-    MasterAgent made{.id = mesos_id(info, "id"),
-                     .hostname = text_in(info, "hostname"),
-                     .region = text_in(info, "/domain/fault_domain/region/name"),
-                     .zone = text_in(info, "/domain/fault_domain/zone/name"),
-                     .active = !json_at(agent, "active") || is_set(agent, "active"),
-                     .deactivated = is_set(agent, "deactivated"),
-                     .drained = json_at(agent, "drain_info").has_value()};
-    if (made.id.empty() || !json_at(info, "resources")) {
-      numbers_.fail("agent " + quote_input(made.hostname) +
+    MasterAgent parsed{.id = mesos_id(info, "id"),
+                       .hostname = text_in(info, "hostname"),
+                       .region = text_in(info, "/domain/fault_domain/region/name"),
+                       .zone = text_in(info, "/domain/fault_domain/zone/name"),
+                       .active = !json_at(agent, "active") || is_set(agent, "active"),
+                       .deactivated = is_set(agent, "deactivated"),
+                       .drained = json_at(agent, "drain_info").has_value()};
+    if (parsed.id.empty() || !json_at(info, "resources")) {
+      numbers_.fail("agent " + quote_input(parsed.hostname) +
                     " lacks id or resources; expected both, as a master writes them");
     }
     // Only Meseta has the field `connected`. For Mesos, infer it from the agent's other flags.
-    made.connected = json_at(agent, "connected") ? is_set(agent, "connected")
-                                                 : is_set(agent, "active") || made.deactivated;
+    parsed.connected = json_at(agent, "connected") ? is_set(agent, "connected")
+                                                   : is_set(agent, "active") || parsed.deactivated;
     const std::string pid = text_in(agent, "pid");  // A pid looks like `slave(1)@10.0.0.1:5051`.
     const std::size_t ip = pid.find('@') + 1;
-    made.ip = pid.substr(ip, pid.rfind(':') - ip);
+    parsed.ip = pid.substr(ip, pid.rfind(':') - ip);
     for (const auto& [name, value] : members_in(info, "attributes"))
-      made.attributes.emplace_back(name, value_text(value));
+      parsed.attributes.emplace_back(name, value_text(value));
     for (const Json attribute : list_in(info, "attributes"))
-      made.attributes.emplace_back(text_in(attribute, "name"), mesos_attribute(attribute));
-    read_total(agent, info, made);
-    read_use(agent, made);
-    handler_.add_agent(std::move(made));
+      parsed.attributes.emplace_back(text_in(attribute, "name"), mesos_attribute(attribute));
+    read_total(agent, info, parsed);
+    read_use(agent, parsed);
+    handler_.add_agent(std::move(parsed));
   }
 
   void read_total(Json agent, Json info, MasterAgent& to) {
@@ -314,15 +316,15 @@ class MasterStateReader {
   std::string read_framework(Json framework) {
     const Json info = object_in(framework, "framework_info");
     std::string id = mesos_id(info, "id");
-    MasterFramework made{.id = id,
-                         .name = text_in(info, "name"),
-                         .principal = text_in(info, "principal"),
-                         .roles = texts_in(info, "roles"),
-                         .role = text_in(info, "role")};
-    made.priority = numbers_.priority(info, "priority", made.name);
+    MasterFramework parsed{.id = id,
+                           .name = text_in(info, "name"),
+                           .principal = text_in(info, "principal"),
+                           .roles = texts_in(info, "roles"),
+                           .role = text_in(info, "role")};
+    parsed.priority = numbers_.priority(info, "priority", parsed.name);
     if (const auto all = json_at(framework, "offer_constraints"))
-      read_offer_constraints(*all, made);
-    handler_.add_framework(std::move(made));
+      read_offer_constraints(*all, parsed);
+    handler_.add_framework(std::move(parsed));
     return id;
   }
 
@@ -332,12 +334,12 @@ class MasterStateReader {
   }
 
   void read_executor(Json info, const std::string& framework, const std::string& agent) {
-    MasterExecutor made{.id = mesos_id(info, "executor_id"),
-                        .framework = framework,
-                        .agent = agent,
-                        .custom = text_in(info, "type") != "DEFAULT"};
-    read_allocation(info, made.id, made.resources);
-    handler_.add_executor(std::move(made));
+    MasterExecutor executor{.id = mesos_id(info, "executor_id"),
+                            .framework = framework,
+                            .agent = agent,
+                            .custom = text_in(info, "type") != "DEFAULT"};
+    read_allocation(info, executor.id, executor.resources);
+    handler_.add_executor(std::move(executor));
   }
 
   static std::string task_id(Json task) {
@@ -353,22 +355,22 @@ class MasterStateReader {
   }
 
   void read_task(Json task, const std::string& framework, std::string agent, double since) {
-    MasterTask made{.id = task_id(task),
-                    .framework = framework,
-                    .agent = std::move(agent),
-                    .executor = mesos_id(task, "executor_id"),
-                    .state = mesos_task_state(text_in(task, "state")),
-                    .since_seconds = since};
-    if (made.live()) {
-      read_allocation(task, made.id, made.resources);
-      made.priority = numbers_.priority(task, "priority", made.id);
+    MasterTask parsed{.id = task_id(task),
+                      .framework = framework,
+                      .agent = std::move(agent),
+                      .executor = mesos_id(task, "executor_id"),
+                      .state = mesos_task_state(text_in(task, "state")),
+                      .since_seconds = since};
+    if (parsed.live()) {
+      read_allocation(task, parsed.id, parsed.resources);
+      parsed.priority = numbers_.priority(task, "priority", parsed.id);
     } else {
       // The task holds no resources, so an invalid priority need not fail the whole import.
       std::optional<Refusal> ignored;
-      made.priority = PageNumbers(ignored).priority(task, "priority", made.id);
+      parsed.priority = PageNumbers(ignored).priority(task, "priority", parsed.id);
     }
-    made.asked_other_priority = made.priority && json_at(task, "priority_asked");
-    handler_.add_task(std::move(made));
+    parsed.asked_other_priority = parsed.priority && json_at(task, "priority_asked");
+    handler_.add_task(std::move(parsed));
   }
 
   void read_unreachable(const std::vector<Json>& tasks) {
@@ -403,10 +405,10 @@ class MasterRolesReader {
     // Mesos versions without separate quota limits write no `consumed`, and write a limit of 0 for
     // a resource that is not limited.
     const bool has_limits = json_at(*quota, "consumed").has_value();
-    SeenQuota& made = into_.quotas[role];
-    made.guarantees = amounts_in(*quota, "guarantee", role, false);
-    made.limits =
-        json_at(*quota, "limit") ? amounts_in(*quota, "limit", role, has_limits) : made.guarantees;
+    SnapshotQuota& role_quota = into_.quotas[role];
+    role_quota.guarantees = amounts_in(*quota, "guarantee", role, false);
+    role_quota.limits = json_at(*quota, "limit") ? amounts_in(*quota, "limit", role, has_limits)
+                                                 : role_quota.guarantees;
     read_priorities(*quota, role);
     for (const Json framework : list_in(*quota, "lending_paused_by"))
       into_.lending_paused_by.insert(text_in(framework, "id"));
@@ -429,7 +431,7 @@ class MasterRolesReader {
     for (const auto& [name, value] : members_in(quota, key)) {
       const std::int64_t milli = numbers_.milli(object_in(value, "value"), role, name);
       if (milli == 0 && !keeps_zero) continue;
-      if (SeenAmounts().find(name) == nullptr) {
+      if (SnapshotAmounts().find(name) == nullptr) {
         into_.other_quotas.push_back(name);
       } else {
         amounts[name] = milli;
@@ -439,10 +441,10 @@ class MasterRolesReader {
   }
 
   void read_priorities(Json quota, const std::string& role) {
-    SeenQuota& made = into_.quotas[role];
-    made.lend = is_set(quota, "lend");
-    made.priority = numbers_.priority(quota, "priority", role);
-    made.priority_max = numbers_.priority(quota, "priority_max", role);
+    SnapshotQuota& role_quota = into_.quotas[role];
+    role_quota.lend = is_set(quota, "lend");
+    role_quota.priority = numbers_.priority(quota, "priority", role);
+    role_quota.priority_max = numbers_.priority(quota, "priority_max", role);
   }
 
   MasterRoles& into_;
@@ -507,12 +509,12 @@ std::optional<MasterRoles> read_master_roles(Json page, std::optional<Refusal>& 
 MaintenanceScheduled read_master_schedule(Json page) {
   MaintenanceScheduled schedule;
   for (const Json window : list_in(page, "windows")) {
-    MaintenanceWindow& made = schedule.windows.emplace_back();
-    made.unavailability = {
+    MaintenanceWindow& added = schedule.windows.emplace_back();
+    added.unavailability = {
         Time{integer_in(window, "/unavailability/start/nanoseconds").value_or(0)},
         Duration{integer_in(window, "/unavailability/duration/nanoseconds").value_or(0)}};
     for (const Json machine : list_in(window, "machine_ids")) {
-      made.machines.push_back({Text(text_in(machine, "hostname")), Text(text_in(machine, "ip"))});
+      added.machines.push_back({Text(text_in(machine, "hostname")), Text(text_in(machine, "ip"))});
     }
   }
   return schedule;

@@ -26,9 +26,9 @@ namespace meseta::planning {
 // The resources of an agent, a task or an executor. A page such as /state gives only sums, whereas
 // an API answer lists each resource.
 struct MasterResources {
-  SeenAmounts total;
+  SnapshotAmounts total;
   // The parts of `total` that are reserved, keyed by role.
-  std::map<std::string, SeenAmounts> reserved;
+  std::map<std::string, SnapshotAmounts> reserved;
   // The port ranges. Reserved ports are excluded if the source distinguishes them.
   std::string ports;
   std::string reserved_ports;
@@ -141,7 +141,7 @@ using AskMaster = std::function<Result<Json>(const std::string& what, const std:
 // thousandths.
 struct MasterRoles {
   std::map<std::string, std::int64_t> weights;
-  std::map<std::string, SeenQuota> quotas;  // The quotas for cpus, mem, disk and gpus only.
+  std::map<std::string, SnapshotQuota> quotas;  // The quotas for cpus, mem, disk and gpus only.
   // One resource name for each quota amount that `quotas` leaves out.
   std::vector<std::string> other_quotas;
   std::map<std::string, std::map<std::string, std::int64_t>> allocated;

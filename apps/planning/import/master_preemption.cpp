@@ -23,13 +23,13 @@ void add_preemption_flags(const MasterFlags& flags, ClusterSnapshot& into) {
   }
 }
 
-void settle_preemption(ClusterSnapshot& snapshot) {
+void resolve_preemption(ClusterSnapshot& snapshot) {
   bool lends = false;
   bool ranks = false;
   for (auto& [role, quota] : snapshot.quotas) {
     if (quota.lend && (quota.guarantees.empty() || !snapshot.preemption.value_or(true))) {
-      snapshot.remark("left out lend, which needs a guarantee and a master with --preemption",
-                      role);
+      snapshot.add_remark("left out lend, which needs a guarantee and a master with --preemption",
+                          role);
       quota.lend = false;
     }
     lends = lends || quota.lend;
@@ -37,12 +37,12 @@ void settle_preemption(ClusterSnapshot& snapshot) {
   }
   if (!snapshot.preemption && (lends || ranks)) {
     snapshot.preemption = lends;
-    snapshot.lose(std::string("no source has the master's flags, so policy.preemption is ") +
-                  (lends ? "on, as a role lends" : "off"));
+    snapshot.add_loss(std::string("no source has the master's flags, so policy.preemption is ") +
+                      (lends ? "on, as a role lends" : "off"));
   }
-  if (!snapshot.preemption.value_or(false) || snapshot.system != SeenSystem::Mesos) return;
-  snapshot.lose("left out grace periods and away limits; all frameworks have offers: on_demand", "",
-                {Errs::Optimistic});
+  if (!snapshot.preemption.value_or(false) || snapshot.system != SourceSystem::Mesos) return;
+  snapshot.add_loss("left out grace periods and away limits; all frameworks have offers: on_demand",
+                    "", {Errs::Optimistic});
 }
 
 }  // namespace meseta::planning

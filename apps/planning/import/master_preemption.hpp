@@ -11,6 +11,6 @@ void add_preemption_flags(const MasterFlags& flags, ClusterSnapshot& into);
 
 // Decides whether the scenario has preemption enabled, and which roles lend their guarantees. Call
 // it after the last change to the quotas.
-void settle_preemption(ClusterSnapshot& snapshot);
+void resolve_preemption(ClusterSnapshot& snapshot);
 
 }  // namespace meseta::planning

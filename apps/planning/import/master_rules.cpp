@@ -17,7 +17,7 @@ namespace {
 // Records a loss for each agent on which an offer constraint may match differently as a placement
 // rule. A master compares only text attributes, and distinguishes an attribute named `zone` from
 // the agent's zone. Placement rules do neither.
-void note_unlike_constraints(ClusterSnapshot& snapshot) {
+void note_inexact_constraints(ClusterSnapshot& snapshot) {
   std::set<std::string> compared;
   for (const placement::Rules& set : snapshot.rules) {
     if (is_of_service(set)) continue;  // A service's constraints need no translation.
@@ -25,7 +25,7 @@ void note_unlike_constraints(ClusterSnapshot& snapshot) {
       if (condition.kind != placement::Condition::Kind::Exists) compared.insert(condition.property);
     });
   }
-  for (const SeenAgent& agent : snapshot.agents) {
+  for (const SnapshotAgent& agent : snapshot.agents) {
     const auto differs = [&](const auto& attribute) {
       const auto& [name, value] = attribute;
       if (!compared.contains(name)) return false;
@@ -34,7 +34,7 @@ void note_unlike_constraints(ClusterSnapshot& snapshot) {
              (!agent.domain.empty() && (name == "zone" || name == "region" || name == "domain"));
     };
     if (std::none_of(agent.attributes.begin(), agent.attributes.end(), differs)) continue;
-    snapshot.lose(
+    snapshot.add_loss(
         "offer constraints compare attributes that are not text, or are named like a domain",
         agent.name, {Errs::Either, 0, 1});
   }
@@ -42,7 +42,8 @@ void note_unlike_constraints(ClusterSnapshot& snapshot) {
 
 // Guesses whether the task uses a persistent volume. The master's pages show only a task's total
 // disk and, at best, the volumes that each role uses on an agent.
-bool may_have_volume(const SeenTask& task, const std::string& role, const SeenAgent& agent) {
+bool may_have_volume(const SnapshotTask& task, const std::string& role,
+                     const SnapshotAgent& agent) {
   return std::ranges::any_of(agent.volumes, [&](const auto& one) {
     return one.second <= task.needs.disk &&
            (role == one.first || role.starts_with(one.first + "/"));
@@ -51,8 +52,8 @@ bool may_have_volume(const SeenTask& task, const std::string& role, const SeenAg
 
 }  // namespace
 
-void add_fixed_ports(const std::string& ports, const SeenFramework& framework, SeenTask& task,
-                     ClusterSnapshot& into) {
+void add_fixed_ports(const std::string& ports, const SnapshotFramework& framework,
+                     SnapshotTask& task, ClusterSnapshot& into) {
   // Assume that a framework takes any free port from the agents' default range, which starts at
   // 31000, and asks for lower ports by number.
   constexpr std::uint64_t kAnyPortFirst = 31'000;
@@ -69,28 +70,28 @@ void add_fixed_ports(const std::string& ports, const SeenFramework& framework, S
     }
   }
   if (set.host_ports.empty() || into.rules.size() > kPortSetsMax) {
-    return into.lose("left out the ports of tasks", task.name, {Errs::Optimistic, 1});
+    return into.add_loss("left out the ports of tasks", task.name, {Errs::Optimistic, 1});
   }
   task.rules = into.add_rules(std::move(set));
-  into.lose("tasks keep ports below 31000 when they move, but these count as free resources",
-            task.name, {Errs::Either, 1});
+  into.add_loss("tasks keep ports below 31000 when they move, but these count as free resources",
+                task.name, {Errs::Either, 1});
 }
 
-void settle_master_rules(ClusterSnapshot& snapshot) {
-  note_unlike_constraints(snapshot);
-  std::unordered_map<std::string_view, const SeenAgent*> agents;
-  for (const SeenAgent& agent : snapshot.agents) agents[agent.id] = &agent;
+void resolve_master_rules(ClusterSnapshot& snapshot) {
+  note_inexact_constraints(snapshot);
+  std::unordered_map<std::string_view, const SnapshotAgent*> agents;
+  for (const SnapshotAgent& agent : snapshot.agents) agents[agent.id] = &agent;
   std::uint64_t movable = 0;
   for (auto& [key, framework] : snapshot.frameworks) {
-    for (SeenTask& task : framework.tasks) {
+    for (SnapshotTask& task : framework.tasks) {
       if (task.agent.empty()) continue;
-      const SeenAgent& agent = *agents.at(task.agent);
+      const SnapshotAgent& agent = *agents.at(task.agent);
       if (!task.has_volume.value_or(may_have_volume(task, framework.role, agent))) {
         if (!is_of_service(snapshot.rules[task.rules])) ++movable;
         continue;
       }
       if (!task.has_volume) {
-        snapshot.lose(
+        snapshot.add_loss(
             "tasks that may have a persistent volume stay on their agents; GET_STATE shows which "
             "have one",
             task.name, {Errs::Pessimistic, 1});
@@ -103,8 +104,8 @@ void settle_master_rules(ClusterSnapshot& snapshot) {
     }
   }
   if (movable == 0) return;
-  snapshot.lose("a master does not know by which rules frameworks place their tasks", "",
-                {Errs::Optimistic, movable});
+  snapshot.add_loss("a master does not know by which rules frameworks place their tasks", "",
+                    {Errs::Optimistic, movable});
 }
 
 }  // namespace meseta::planning

@@ -88,7 +88,7 @@ void note_service_losses(const MasterServices::Service& service, bool knows_abil
                          ClusterSnapshot& into) {
   const services::PlacementSettings& terms = service.terms;
   const auto lose = [&](const std::string& text, Errs errs) {
-    into.lose(text, name_with_namespace(service), {errs, service.instances});
+    into.add_loss(text, name_with_namespace(service), {errs, service.instances});
   };
   if (terms.mixed_versions)
     lose("services in an update have the rules of their new version", Errs::Either);
@@ -120,25 +120,25 @@ void MasterServices::read(Json page, std::optional<std::vector<AbilityGroup>> gr
     const auto listed = members_in(space, "placement");
     const std::map<std::string, Json> placements(listed.begin(), listed.end());
     for (const Json status : list_in(space, "services")) {
-      Service made{.space = text_in(space, "namespace"),
-                   .name = text_in(status, "name"),
-                   .at_least = count_in_page(status, "at_least"),
-                   .healthy = count_in_page(status, "healthy")};
+      Service service{.space = text_in(space, "namespace"),
+                      .name = text_in(status, "name"),
+                      .at_least = count_in_page(status, "at_least"),
+                      .healthy = count_in_page(status, "healthy")};
       if (const std::uint32_t waiting = count_in_page(status, "waiting"); waiting > 0) {
-        into.lose("left out instances of services that wait for a place", name_with_namespace(made),
-                  {Errs::Optimistic, waiting});
+        into.add_loss("left out instances of services that wait for a place",
+                      name_with_namespace(service), {Errs::Optimistic, waiting});
       }
-      const auto entry = placements.find(made.name);
+      const auto entry = placements.find(service.name);
       auto terms = entry == placements.end() ? std::nullopt : read_placement_terms(entry->second);
       if (!terms) continue;
-      made.terms = *std::move(terms);
-      if (!made.terms.everywhere)
-        made.at_least = std::min(made.at_least, count_in_page(status, "wanted"));
-      for (const std::uint32_t port : made.terms.fixed_ports) {
+      service.terms = *std::move(terms);
+      if (!service.terms.everywhere)
+        service.at_least = std::min(service.at_least, count_in_page(status, "wanted"));
+      for (const std::uint32_t port : service.terms.fixed_ports) {
         if (fixed_ports_.size() < kCheckedPortsMax) fixed_ports_.insert(port);
       }
-      std::pair key(text_in(space, "framework_id"), made.name);
-      services_.emplace(std::move(key), std::move(made));
+      std::pair key(text_in(space, "framework_id"), service.name);
+      services_.emplace(std::move(key), std::move(service));
     }
   }
 }
@@ -168,7 +168,7 @@ void MasterServices::avoid_unable_agents(const Service& service, placement::Rule
   }
 }
 
-void MasterServices::add_instance(Service& service, SeenTask& task, ClusterSnapshot& into) {
+void MasterServices::add_instance(Service& service, SnapshotTask& task, ClusterSnapshot& into) {
   const services::PlacementSettings& terms = service.terms;
   if (service.instances++ == 0) {
     placement::Rules set{
@@ -191,8 +191,8 @@ void MasterServices::add_instance(Service& service, SeenTask& task, ClusterSnaps
       if (fixed_ports_.contains(port)) {
         set.constraints.push_back({.property = lacking_port_attribute(port), .negated = true});
       } else {
-        into.lose("left out which agents offer the fixed ports of services, after the first 64",
-                  name_with_namespace(service), {Errs::Optimistic});
+        into.add_loss("left out which agents offer the fixed ports of services, after the first 64",
+                      name_with_namespace(service), {Errs::Optimistic});
       }
     }
     avoid_unable_agents(service, set);
@@ -205,14 +205,14 @@ void MasterServices::add_instance(Service& service, SeenTask& task, ClusterSnaps
 }
 
 void MasterServices::add_ports(const std::string& ports, const Service* service,
-                               const SeenTask& task, ClusterSnapshot& into) {
+                               const SnapshotTask& task, ClusterSnapshot& into) {
   if (service == nullptr && fixed_ports_.empty()) return;
   Ranges held = parse_ranges(ports).value_or(Ranges());
   if (service != nullptr) {
     for (const std::uint32_t port : service->terms.fixed_ports)
       held.subtract(Ranges({{port, port}}));
     if (!held.empty() && !service->terms.is_bound)
-      into.lose("left out the ports of tasks", task.name, {Errs::Optimistic, 1});
+      into.add_loss("left out the ports of tasks", task.name, {Errs::Optimistic, 1});
   }
   for (const std::uint32_t port : fixed_ports_) {
     if (held.contains(port)) taken_ports_[task.agent].insert(port);
@@ -240,7 +240,7 @@ void MasterServices::finish(ClusterSnapshot& into) const {
     }
   }
   if (attributes.empty() && used_ports.empty()) return;
-  for (SeenAgent& agent : into.agents) {
+  for (SnapshotAgent& agent : into.agents) {
     agent.attributes.merge(attributes[agent.id]);
     const Ranges offered = parse_ranges(agent.ports).value_or(Ranges());
     const auto taken = taken_ports_.find(agent.id);

@@ -52,10 +52,10 @@ class MasterServices {
   // Returns the service of this task, or null if the task is not an instance of a known service.
   [[nodiscard]] Service* find(const std::string& framework_id, const std::string& task_id);
   // Counts `task` as an instance of `service`, and gives the task the service's placement rules.
-  void add_instance(Service& service, SeenTask& task, ClusterSnapshot& into);
+  void add_instance(Service& service, SnapshotTask& task, ClusterSnapshot& into);
   // Records the ports that a task holds, such as `[80-80]`. Call it for every task with ports, also
   // outside services. `service` is what find() returns for the task.
-  void add_ports(const std::string& ports, const Service* service, const SeenTask& task,
+  void add_ports(const std::string& ports, const Service* service, const SnapshotTask& task,
                  ClusterSnapshot& into);
   // Adds the services' budgets, the agents' attributes and the import losses to the snapshot. The
   // snapshot must already have all agents and tasks.

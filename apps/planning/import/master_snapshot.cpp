@@ -24,40 +24,40 @@ class MasterSnapshot final : public MasterStateHandler {
   void add_flags(MasterFlags flags) override {
     add_preemption_flags(flags, into_);
     if (const std::string& list = flags["whitelist"]; !list.empty() && list != "*") {
-      into_.lose("left out the master's whitelist", "", {Errs::Optimistic});
+      into_.add_loss("left out the master's whitelist", "", {Errs::Optimistic});
     }
   }
 
   void add_agent(MasterAgent agent) override {
-    SeenAgent made{.id = std::move(agent.id),
-                   .name = std::move(agent.hostname),
-                   .total = agent.resources.total,
-                   .reserved = std::move(agent.resources.reserved),
-                   .ports = agent.resources.ports,
-                   .attributes = {agent.attributes.begin(), agent.attributes.end()},
-                   .used = agent.used.total,
-                   .volumes = std::move(agent.volumes)};
+    SnapshotAgent imported{.id = std::move(agent.id),
+                           .name = std::move(agent.hostname),
+                           .total = agent.resources.total,
+                           .reserved = std::move(agent.resources.reserved),
+                           .ports = agent.resources.ports,
+                           .attributes = {agent.attributes.begin(), agent.attributes.end()},
+                           .used = agent.used.total,
+                           .volumes = std::move(agent.volumes)};
     note_left_out(agent.resources, {Errs::Pessimistic, 0, 1});
     if (!agent.resources.reserved_ports.empty())
-      into_.lose("left out reserved ports", made.name, {Errs::Pessimistic, 0, 1});
+      into_.add_loss("left out reserved ports", imported.name, {Errs::Pessimistic, 0, 1});
     if (agent.has_special_disk) {
-      into_.lose("unused volumes and separate disks count as free disk", made.name,
-                 {Errs::Optimistic, 0, 1});
+      into_.add_loss("unused volumes and separate disks count as free disk", imported.name,
+                     {Errs::Optimistic, 0, 1});
     }
-    if (made.total.gpus > 0) {
-      auto model = made.attributes.extract(std::string(AgentClasses::kModelAttribute));
-      if (model) made.gpu_model = model.mapped();
+    if (imported.total.gpus > 0) {
+      auto model = imported.attributes.extract(std::string(AgentClasses::kModelAttribute));
+      if (model) imported.gpu_model = model.mapped();
     }
-    if (!agent.region.empty()) made.domain.push_back(agent.region);
-    if (!agent.zone.empty()) made.domain.push_back(agent.zone);
-    if (!agent.active) made.closed = "are not active";
-    if (agent.deactivated) made.closed = "are deactivated";
-    if (agent.drained) made.closed = "are drained";
-    into_.agents.push_back(std::move(made));
+    if (!agent.region.empty()) imported.domain.push_back(agent.region);
+    if (!agent.zone.empty()) imported.domain.push_back(agent.zone);
+    if (!agent.active) imported.closed_reason = "are not active";
+    if (agent.deactivated) imported.closed_reason = "are deactivated";
+    if (agent.drained) imported.closed_reason = "are drained";
+    into_.agents.push_back(std::move(imported));
   }
 
   void add_recovered_agent(const std::string& hostname) override {
-    into_.lose("left out agents that have not reregistered", hostname, {Errs::Either, 0, 1});
+    into_.add_loss("left out agents that have not reregistered", hostname, {Errs::Either, 0, 1});
   }
 
   void add_framework(MasterFramework framework) override {
@@ -65,7 +65,7 @@ class MasterSnapshot final : public MasterStateHandler {
     if (!framework.roles.empty()) framework.role = framework.roles.front();
     if (framework.role.empty()) framework.role = "*";
     const MasterFramework& kept = frameworks_[id] = std::move(framework);
-    if (kept.roles.size() <= 1) part_of(id, kept.role);
+    if (kept.roles.size() <= 1) framework_for(id, kept.role);
   }
 
   void add_executor(MasterExecutor executor) override {
@@ -74,42 +74,42 @@ class MasterSnapshot final : public MasterStateHandler {
 
   void add_task(MasterTask task) override {
     if (task.state == MasterTask::State::Unreachable)
-      return into_.lose("left out unreachable tasks", task.id, {Errs::Optimistic, 1});
-    if (!task.live()) return into_.remark("left out tasks that have ended", task.id);
+      return into_.add_loss("left out unreachable tasks", task.id, {Errs::Optimistic, 1});
+    if (!task.live()) return into_.add_remark("left out tasks that have ended", task.id);
     MasterServices::Service* const service = services_.find(task.framework, task.id);
     MasterResources& resources = task.resources;
-    SeenTask made{.name = std::move(task.id),
-                  .agent = std::move(task.agent),
-                  .needs = std::move(resources.total),
-                  .priority = task.priority,
-                  .has_volume = resources.has_volume};
+    SnapshotTask imported{.name = std::move(task.id),
+                          .agent = std::move(task.agent),
+                          .needs = std::move(resources.total),
+                          .priority = task.priority,
+                          .has_volume = resources.has_volume};
     note_left_out(resources, {Errs::Optimistic, 1});
     std::string& ports =
         resources.reserved_ports.empty() ? resources.ports : resources.reserved_ports;
     // Add an executor's resources to the first of its tasks.
-    const ExecutorKey key = {task.framework, made.agent, std::move(task.executor)};
+    const ExecutorKey key = {task.framework, imported.agent, std::move(task.executor)};
     if (auto executor = executors_.extract(key)) {
-      made.needs += executor.mapped().total;
-      if (executor.mapped().has_volume.value_or(false)) made.has_volume = true;
+      imported.needs += executor.mapped().total;
+      if (executor.mapped().has_volume.value_or(false)) imported.has_volume = true;
       if (ports.empty()) ports = executor.mapped().ports;
       busy_executors_.insert(key);
     } else if (service == nullptr && busy_executors_.contains(key)) {
-      into_.lose("tasks that share an executor move one by one, and without it", made.name,
-                 {Errs::Optimistic, 1});
+      into_.add_loss("tasks that share an executor move one by one, and without it", imported.name,
+                     {Errs::Optimistic, 1});
     }
-    SeenFramework& part = part_of(task.framework, resources.role);
-    if (ports.size() > 2) services_.add_ports(ports, service, made, into_);
-    if (!made.priority) made.priority = frameworks_.at(task.framework).priority;
-    if (service != nullptr) return add_to_instance(*service, std::move(made), part);
-    if (ports.size() > 2) add_fixed_ports(ports, part, made, into_);
-    part.tasks.push_back(std::move(made));
+    SnapshotFramework& part = framework_for(task.framework, resources.role);
+    if (ports.size() > 2) services_.add_ports(ports, service, imported, into_);
+    if (!imported.priority) imported.priority = frameworks_.at(task.framework).priority;
+    if (service != nullptr) return add_to_instance(*service, std::move(imported), part);
+    if (ports.size() > 2) add_fixed_ports(ports, part, imported, into_);
+    part.tasks.push_back(std::move(imported));
   }
 
   void add_idle_executors() {
     for (const auto& [key, resources] : executors_) {
-      if (resources.total == SeenAmounts{}) continue;
-      into_.lose("executors without tasks move like tasks", key[2], {Errs::Pessimistic, 1});
-      part_of(key[0], resources.role)
+      if (resources.total == SnapshotAmounts{}) continue;
+      into_.add_loss("executors without tasks move like tasks", key[2], {Errs::Pessimistic, 1});
+      framework_for(key[0], resources.role)
           .tasks.push_back({.name = key[2], .agent = key[1], .needs = resources.total});
     }
   }
@@ -120,7 +120,8 @@ class MasterSnapshot final : public MasterStateHandler {
 
   // Adds a task of a service. An instance and its sidecars move together, so they are merged into
   // one task.
-  void add_to_instance(MasterServices::Service& service, SeenTask task, SeenFramework& part) {
+  void add_to_instance(MasterServices::Service& service, SnapshotTask task,
+                       SnapshotFramework& part) {
     task.name = services::instance_of(Text(task.name)).str();
     const auto [known, fresh] =
         instances_.try_emplace({service.space, part.role, task.name}, part.tasks.size());
@@ -134,19 +135,20 @@ class MasterSnapshot final : public MasterStateHandler {
 
   void note_left_out(const MasterResources& resources, LossExtent extent) {
     if (resources.left_out.empty()) return;
-    into_.lose("left out resources that are revocable, sets or ranges", resources.left_out, extent);
+    into_.add_loss("left out resources that are revocable, sets or ranges", resources.left_out,
+                   extent);
   }
 
   // Returns the snapshot's framework for this framework id and role, creating it if necessary. A
   // framework in a scenario has only one role, so a real framework with several roles becomes
   // several frameworks.
-  SeenFramework& part_of(const std::string& id, std::string role) {
+  SnapshotFramework& framework_for(const std::string& id, std::string role) {
     const auto [known, unlisted] = frameworks_.try_emplace(id);
     MasterFramework& framework = known->second;
     if (unlisted) framework = {.id = id, .name = id, .role = "*"};
     if (role.empty()) role = framework.role;
     const auto [found, fresh] = into_.frameworks.try_emplace(id + ' ' + role);
-    SeenFramework& part = found->second;
+    SnapshotFramework& part = found->second;
     if (!fresh) return part;
     part.name =
         framework.roles.size() > 1 && role != "*" ? framework.name + "." + role : framework.name;
@@ -170,8 +172,8 @@ void add_master_roles(const MasterRoles& roles, ClusterSnapshot& into) {
   for (const auto& [role, weight] : roles.weights) into.weights[role] = weight;
   for (const auto& [role, quota] : roles.quotas) into.quotas[role] = quota;
   for (const std::string& name : roles.other_quotas) {
-    into.lose("left out quotas of resources other than cpus, mem, disk and gpus", name,
-              {Errs::Optimistic});
+    into.add_loss("left out quotas of resources other than cpus, mem, disk and gpus", name,
+                  {Errs::Optimistic});
   }
 }
 

@@ -23,7 +23,7 @@ struct OfferedType {
   std::int64_t price = 0;
 };
 
-std::string node_label(const SeenAgent& agent, const char* key, const char* otherwise = "") {
+std::string node_label(const SnapshotAgent& agent, const char* key, const char* otherwise = "") {
   const std::string* const value = kubernetes::find_label(agent.terms.labels, key);
   return value == nullptr ? otherwise : content_key(*value);
 }
@@ -45,7 +45,7 @@ bool has_name_of_arm(const std::string& name) {
 // Returns true if the agent is a general-purpose worker that can serve as a model for new nodes. A
 // spot node qualifies even with a taint, because spot nodes often have one and new spot nodes get
 // it too.
-bool is_ordinary_worker(const SeenAgent& agent) {
+bool is_ordinary_worker(const SnapshotAgent& agent) {
   const auto repels = [](const placement::Taint& taint) {
     return taint.effect != placement::Effect::PreferNoSchedule;
   };
@@ -59,10 +59,10 @@ bool is_ordinary_worker(const SeenAgent& agent) {
 }
 
 // Returns the most common ordinary worker of each zone, among the spot nodes or the other nodes.
-std::vector<const SeenAgent*> model_nodes(const std::vector<SeenAgent>& agents, bool spot) {
+std::vector<const SnapshotAgent*> model_nodes(const std::vector<SnapshotAgent>& agents, bool spot) {
   std::map<std::string, std::size_t> counts;
-  std::map<std::string, std::pair<std::size_t, const SeenAgent*>> commonest;
-  for (const SeenAgent& agent : agents) {
+  std::map<std::string, std::pair<std::size_t, const SnapshotAgent*>> commonest;
+  for (const SnapshotAgent& agent : agents) {
     if (is_spot(agent) != spot || !is_ordinary_worker(agent)) continue;
     std::string kind = agent.instance_type;
     for (const placement::Label& label : agent.terms.labels)
@@ -70,7 +70,7 @@ std::vector<const SeenAgent*> model_nodes(const std::vector<SeenAgent>& agents, 
     auto& best = commonest[node_label(agent, "topology.kubernetes.io/zone")];
     if (const std::size_t count = ++counts[kind]; count > best.first) best = {count, &agent};
   }
-  std::vector<const SeenAgent*> models;
+  std::vector<const SnapshotAgent*> models;
   models.reserve(commonest.size());
   for (const auto& [zone, best] : commonest) models.push_back(best.second);
   return models;
@@ -89,7 +89,7 @@ void drop_dominated(std::vector<OfferedType>& offers, ClusterSnapshot& snapshot)
     if (std::ranges::none_of(kept, beats)) {
       kept.push_back(offer);
     } else {
-      snapshot.remark(
+      snapshot.add_remark(
           "left out types in the price list that are no larger and no cheaper than another",
           offer.type.name);
     }
@@ -100,7 +100,7 @@ void drop_dominated(std::vector<OfferedType>& offers, ClusterSnapshot& snapshot)
 // Keeps at most kOfferedTypesMax offers. It repeatedly picks the offer that is cheapest for a
 // workload, and cycles through three workloads: with the memory per CPU of `model`, with twice that
 // memory, and with half of it.
-void keep_best_value(std::vector<OfferedType>& offers, const SeenAmounts& model,
+void keep_best_value(std::vector<OfferedType>& offers, const SnapshotAmounts& model,
                      ClusterSnapshot& snapshot) {
   std::vector<OfferedType> kept;
   while (!offers.empty() && kept.size() < kOfferedTypesMax) {
@@ -114,9 +114,10 @@ void keep_best_value(std::vector<OfferedType>& offers, const SeenAmounts& model,
     offers.erase(best);
   }
   for (const OfferedType& offer : offers)
-    snapshot.remark("left out types in the price list after the " +
-                        std::to_string(kOfferedTypesMax) + " with the best price for their size",
-                    offer.type.name);
+    snapshot.add_remark("left out types in the price list after the " +
+                            std::to_string(kOfferedTypesMax) +
+                            " with the best price for their size",
+                        offer.type.name);
   offers = std::move(kept);
 }
 
@@ -132,7 +133,7 @@ class TypeOfferer {
   TypeOfferer(ClusterSnapshot& snapshot, const PriceTable& prices)
       : snapshot_(snapshot), prices_(prices) {
     std::set<std::string> names;
-    for (const SeenAgent& agent : snapshot.agents) {
+    for (const SnapshotAgent& agent : snapshot.agents) {
       names.insert(content_key(agent.instance_type));
       present_.emplace(content_key(agent.instance_type), is_spot(agent));
       present_.emplace(content_key(agent.name), is_spot(agent));
@@ -141,29 +142,29 @@ class TypeOfferer {
     types_ = prices.types(names);
   }
 
-  void add(bool spot, std::vector<SeenAgent>& to) {
-    const auto models = snapshot_.system == SeenSystem::Kubernetes
+  void add(bool spot, std::vector<SnapshotAgent>& to) {
+    const auto models = snapshot_.system == SourceSystem::Kubernetes
                             ? model_nodes(snapshot_.agents, spot)
-                            : std::vector<const SeenAgent*>();
+                            : std::vector<const SnapshotAgent*>();
     for (auto& [architecture, offers] : candidates(spot, !models.empty())) {
       drop_dominated(offers, snapshot_);
       keep_best_value(offers, models.front()->total, snapshot_);
       for (const OfferedType& offer : offers) {
-        snapshot_.remark(
+        snapshot_.add_remark(
             "types in the price list became classes without nodes, whose allocatable resources are "
             "estimated",
             offer.type.name);
         if (offer.type.architecture.empty()) {
-          snapshot_.remark(
+          snapshot_.add_remark(
               "the price list has no architecture, so from their names, types are assumed to be " +
                   architecture,
               offer.type.name);
         }
-        for (const SeenAgent* const model : models) {
-          SeenAgent& made = to.emplace_back(node_like(*model, offer, architecture));
+        for (const SnapshotAgent* const model : models) {
+          SnapshotAgent& node = to.emplace_back(node_like(*model, offer, architecture));
           // This prefix sorts the offers last, because anonymous names are assigned in sorted
           // order.
-          made.id = made.name = "zz-offer-" + std::to_string(to.size());
+          node.id = node.name = "zz-offer-" + std::to_string(to.size());
         }
       }
     }
@@ -192,7 +193,7 @@ class TypeOfferer {
             {type, (*price)->monthly});
         continue;
       }
-      snapshot_.remark("left out types in the price list " + why, type.name);
+      snapshot_.add_remark("left out types in the price list " + why, type.name);
     }
     return found;
   }
@@ -202,33 +203,34 @@ class TypeOfferer {
            (code == "$" && snapshot_.currency.ends_with('D'));
   }
 
-  [[nodiscard]] SeenAgent node_like(const SeenAgent& model, const OfferedType& offer,
-                                    const std::string& architecture) const {
-    SeenAmounts whole = model.capacity;
+  [[nodiscard]] SnapshotAgent node_like(const SnapshotAgent& model, const OfferedType& offer,
+                                        const std::string& architecture) const {
+    SnapshotAmounts whole = model.capacity;
     if (const auto listed = types_.find(content_key(model.instance_type)); listed != types_.end())
       whole = {std::max(whole.cpus, listed->second.cpus), std::max(whole.mem, listed->second.mem)};
     if (whole.mem <= model.total.mem)
-      snapshot_.remark(
+      snapshot_.add_remark(
           "types in the price list reserve no memory for the system, as their model shows none",
           model.name);
-    const auto allocatable = [&](std::int64_t size, std::int64_t SeenAmounts::*part) {
+    const auto allocatable = [&](std::int64_t size, std::int64_t SnapshotAmounts::*part) {
       return static_cast<std::int64_t>(Int128{size} * (model.total.*part) /
                                        std::max(whole.*part, model.total.*part));
     };
-    SeenAgent made = model;
-    made.offered = true;
-    made.total = {allocatable(offer.type.cpus, &SeenAmounts::cpus),
-                  allocatable(offer.type.mem, &SeenAmounts::mem) / 1000 * 1000, model.total.disk};
-    made.instance_type = offer.type.name;
-    made.price = offer.price;
-    if (offer.type.pods > 0) made.terms.tasks_max = static_cast<std::uint32_t>(offer.type.pods);
-    std::erase_if(made.attributes, [](const auto& one) { return describes_hardware(one.first); });
-    std::erase_if(made.terms.labels, [](const auto& one) { return describes_hardware(one.name); });
-    made.terms.labels.push_back({kNodeArchitecture, architecture});
-    made.terms.labels.push_back({"node.kubernetes.io/instance-type", offer.type.name});
+    SnapshotAgent node = model;
+    node.offered = true;
+    node.total = {allocatable(offer.type.cpus, &SnapshotAmounts::cpus),
+                  allocatable(offer.type.mem, &SnapshotAmounts::mem) / 1000 * 1000,
+                  model.total.disk};
+    node.instance_type = offer.type.name;
+    node.price = offer.price;
+    if (offer.type.pods > 0) node.terms.tasks_max = static_cast<std::uint32_t>(offer.type.pods);
+    std::erase_if(node.attributes, [](const auto& one) { return describes_hardware(one.first); });
+    std::erase_if(node.terms.labels, [](const auto& one) { return describes_hardware(one.name); });
+    node.terms.labels.push_back({kNodeArchitecture, architecture});
+    node.terms.labels.push_back({"node.kubernetes.io/instance-type", offer.type.name});
     if (!architectures_.contains(architecture))
-      made.terms.taints.push_back({kNodeArchitecture, architecture});
-    return made;
+      node.terms.taints.push_back({kNodeArchitecture, architecture});
+    return node;
   }
 
   ClusterSnapshot& snapshot_;
@@ -241,7 +243,7 @@ class TypeOfferer {
 
 }  // namespace
 
-bool is_spot(const SeenAgent& agent) {
+bool is_spot(const SnapshotAgent& agent) {
   for (const char* const key :
        {"karpenter.sh/capacity-type", "eks.amazonaws.com/capacityType",
         "kubernetes.azure.com/scalesetpriority", "node.kubernetes.io/lifecycle"}) {
@@ -253,7 +255,7 @@ bool is_spot(const SeenAgent& agent) {
 
 void add_offered_types(ClusterSnapshot& snapshot, const PriceTable& prices) {
   TypeOfferer offerer(snapshot, prices);
-  std::vector<SeenAgent> offers;
+  std::vector<SnapshotAgent> offers;
   for (const bool spot : {false, true}) offerer.add(spot, offers);
   snapshot.agents.insert(snapshot.agents.end(), offers.begin(), offers.end());
 }

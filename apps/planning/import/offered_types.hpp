@@ -10,7 +10,7 @@ namespace meseta::planning {
 
 // Returns true if the agent is a spot instance, according to the labels of Karpenter, EKS, GKE or
 // AKS.
-[[nodiscard]] bool is_spot(const SeenAgent& agent);
+[[nodiscard]] bool is_spot(const SnapshotAgent& agent);
 
 // Adds one agent with `offered` set for each offered type and zone. Records a remark for each type
 // that is left out.

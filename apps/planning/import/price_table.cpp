@@ -113,7 +113,7 @@ std::optional<TraceNumber> grouped_number(std::string_view number, char mark) {
   return read_trace_number(plain);
 }
 
-bool tells_of_spot(std::string_view text) {
+bool mentions_spot(std::string_view text) {
   return !listed_word(text, " spot preemptible ").empty();
 }
 
@@ -210,10 +210,10 @@ Result<PriceHeadings> find_price_headings(meseta::Rows& rows, const std::string&
   while (rows.number() <= kTitleRowsMax && rows.next().value_or(false)) {
     PriceHeadings found = price_headings(rows.row());
     if (found.prices.empty() || found.names.empty()) continue;
-    const auto spot = std::ranges::find_if(found.prices, tells_of_spot);
-    if (spot != found.prices.end() && !std::ranges::all_of(found.prices, tells_of_spot)) {
+    const auto spot = std::ranges::find_if(found.prices, mentions_spot);
+    if (spot != found.prices.end() && !std::ranges::all_of(found.prices, mentions_spot)) {
       found.spot_price = *spot;
-      std::erase_if(found.prices, tells_of_spot);
+      std::erase_if(found.prices, mentions_spot);
     }
     // Several price columns are allowed only if they give the price for different periods.
     for (std::size_t i = 1; i < found.prices.size(); ++i) {
@@ -265,7 +265,7 @@ Result<PriceTable> PriceTable::read(std::string_view text, const std::string& fi
       for (const auto& [detail, heading] : headings->details)
         entry.details[detail] = csv->field(at++);
       for (at = first_note; at < first_name; ++at) entry.notes.append(" ") += csv->field(at);
-      entry.spot = price > 0 || tells_of_spot(entry.details[Detail::Capacity]);
+      entry.spot = price > 0 || mentions_spot(entry.details[Detail::Capacity]);
       table.has_spot_prices_ = table.has_spot_prices_ || entry.spot;
       const char mark = decimal_mark_of(price_number(entry.cell));
       if (mark != 0 && table.decimal_marks_.find(mark) == std::string::npos)
@@ -287,13 +287,13 @@ PriceTable::Type PriceTable::type_of(Entry entry) const {
   };
   std::int64_t unit = unit_mebibytes(entry.details[Detail::Memory]);
   if (unit == 0) unit = unit_mebibytes(memory_heading_);
-  Type made{
+  Type type{
       .name = entry.name,
       .cpus = size(Detail::Cpus),
       .mem = size(Detail::Memory) * (unit == 0 ? 1024 : unit),
       .pods = std::min<std::int64_t>(size(Detail::Pods) / 1000, 1'000'000),
       .has_gpus = entry.details[Detail::Gpus].find_first_of("123456789") != std::string::npos};
-  if (made.cpus > kTypeCpusMilliMax || made.mem > made.cpus * kMebibytesPerCpuMax) made.mem = 0;
+  if (type.cpus > kTypeCpusMilliMax || type.mem > type.cpus * kMebibytesPerCpuMax) type.mem = 0;
   const std::string named = content_key(entry.details[Detail::Architecture]);
   for (const auto& [part, name] : {std::pair{"x86", "amd64"},
                                    {"x64", "amd64"},
@@ -303,9 +303,9 @@ PriceTable::Type PriceTable::type_of(Entry entry) const {
                                    {"ppc", "ppc64le"},
                                    {"s390", "s390x"},
                                    {"riscv", "riscv64"}}) {
-    if (named.find(part) != std::string::npos) made.architecture = name;
+    if (named.find(part) != std::string::npos) type.architecture = name;
   }
-  return made;
+  return type;
 }
 
 std::map<std::string, PriceTable::Type> PriceTable::types(

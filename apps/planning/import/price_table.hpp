@@ -30,7 +30,7 @@ class PriceTable {
   // parsed.
   struct Type {
     std::string name;
-    std::int64_t cpus = 0;  // `cpus` and `mem` are in the units of SeenAmounts.
+    std::int64_t cpus = 0;  // `cpus` and `mem` are in the units of SnapshotAmounts.
     std::int64_t mem = 0;
     std::int64_t pods = 0;
     bool has_gpus = false;

@@ -14,7 +14,7 @@ namespace meseta::planning {
 namespace {
 
 // Returns the value that placement::RuleIndex::property() will return for this agent and property.
-std::optional<std::string> seen_property(const SeenAgent& agent, const std::string& name) {
+std::optional<std::string> agent_property(const SnapshotAgent& agent, const std::string& name) {
   for (const placement::Label& label : agent.terms.labels) {
     if (label.name == name) return label.value == placement::kOwnName ? agent.name : label.value;
   }
@@ -57,15 +57,15 @@ void list_new_values(placement::Condition& condition, const NewValues& values,
 
 }  // namespace
 
-void follow_renamed_properties(ClusterSnapshot& snapshot, const std::vector<SeenAgent>& before,
+void follow_renamed_properties(ClusterSnapshot& snapshot, const std::vector<SnapshotAgent>& before,
                                const std::map<std::string, std::string>& names, bool anonymous) {
   std::map<std::string, NewValues> changed;
   for (const auto& [name, new_name] : names) {
     NewValues values;
     bool differs = anonymous;
     for (std::size_t i = 0; i < before.size(); ++i) {
-      const auto old = seen_property(before[i], name);
-      const auto fresh = seen_property(snapshot.agents[i], new_name);
+      const auto old = agent_property(before[i], name);
+      const auto fresh = agent_property(snapshot.agents[i], new_name);
       if (old && fresh) values[*old].insert(*fresh);
       differs = differs || old != fresh;
     }

@@ -13,7 +13,7 @@ namespace meseta::planning {
 // `before` holds the snapshot's agents as they were before the renaming. `names` maps each property
 // that the rules use to its new name. If `anonymous` is true, no old value may remain, so
 // comparisons and patterns are replaced with lists of the matching new values.
-void follow_renamed_properties(ClusterSnapshot& snapshot, const std::vector<SeenAgent>& before,
+void follow_renamed_properties(ClusterSnapshot& snapshot, const std::vector<SnapshotAgent>& before,
                                const std::map<std::string, std::string>& names, bool anonymous);
 
 }  // namespace meseta::planning

@@ -14,7 +14,7 @@ namespace {
 
 // Returns the keys of the labels that differ from agent to agent. Each key maps to true if the
 // label's values are not simply the agents' names. `asked` holds the keys that rules use.
-std::map<std::string, bool> single_labels_of(const std::vector<SeenAgent>& agents,
+std::map<std::string, bool> single_labels_of(const std::vector<SnapshotAgent>& agents,
                                              const std::set<std::string>& asked) {
   constexpr std::size_t kValuesKept = 16;
   struct Use {
@@ -23,7 +23,7 @@ std::map<std::string, bool> single_labels_of(const std::vector<SeenAgent>& agent
     bool is_name = true;
   };
   std::map<std::string, Use> uses;
-  for (const SeenAgent& agent : agents) {
+  for (const SnapshotAgent& agent : agents) {
     for (const auto& [key, value] : agent.terms.labels) {
       const std::string& meant = value == placement::kOwnName ? agent.name : value;
       Use& use = uses[key];
@@ -51,10 +51,11 @@ void unify_single_labels(ClusterSnapshot& snapshot) {
   for (const auto& [key, differs] : single) {
     if (!differs) continue;
     replaced.push_back(key);
-    snapshot.remark("labels that differ on most agents have the agent's name as their value", key);
+    snapshot.add_remark("labels that differ on most agents have the agent's name as their value",
+                        key);
   }
-  const auto before = replaced.empty() ? std::vector<SeenAgent>() : snapshot.agents;
-  for (SeenAgent& agent : snapshot.agents) {
+  const auto before = replaced.empty() ? std::vector<SnapshotAgent>() : snapshot.agents;
+  for (SnapshotAgent& agent : snapshot.agents) {
     for (auto& [key, value] : agent.terms.labels) {
       if (!single.contains(key)) continue;
       value = placement::kOwnName;

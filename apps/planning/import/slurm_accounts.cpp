@@ -20,16 +20,16 @@ class SlurmAccounts {
 
   void read() {
     const SlurmListings& all = site_.listings;
-    const std::vector<SlurmListing> associations = site_.own(all.associations);
+    const std::vector<SlurmListing> associations = site_.own_rows(all.associations);
     if (associations.empty() && enforced_)
-      site_.lose("the limits of accounts are unknown; add `sacctmgr show associations`", "",
-                 Errs::Optimistic);
+      site_.add_loss("the limits of accounts are unknown; add `sacctmgr show associations`", "",
+                     Errs::Optimistic);
     if (!all.qos && (enforced_ || to_.weight_qos > 0))
-      site_.lose("the priorities and limits of QOS are unknown; add `sacctmgr show qos`");
+      site_.add_loss("the priorities and limits of QOS are unknown; add `sacctmgr show qos`");
     if (!all.shares && to_.weight_fair_share > 0)
-      site_.lose("the usage before the log is unknown; add `sshare -a`");
-    for (const SlurmListing& row : site_.own(all.qos)) add_qos(row);
-    add_shares(site_.own(all.shares));
+      site_.add_loss("the usage before the log is unknown; add `sshare -a`");
+    for (const SlurmListing& row : site_.own_rows(all.qos)) add_qos(row);
+    add_shares(site_.own_rows(all.shares));
     for (const SlurmListing& row : associations) add_association(row);
     rewind_usage();
     list_parents_first();
@@ -43,25 +43,25 @@ class SlurmAccounts {
                                       const std::string& tres) const {
     constexpr std::array<std::string_view, 5> kTres{"", "cpu", "mem", "gres/gpu", "node"};
     if (!enforced_) return {};
-    SlurmLimits made{{row.number(jobs)}};
+    SlurmLimits limits{{row.number(jobs)}};
     for (const std::string& item : slurm_items(row.text(tres))) {
       const std::string name = item.substr(0, item.find('='));
       const std::string amount = item.substr(std::min(name.size() + 1, item.size()));
       const auto kind =
           static_cast<std::size_t>(std::find(kTres.begin() + 1, kTres.end(), name) - kTres.begin());
       if (kind == kTres.size() && !amount.empty()) {
-        site_.lose("left out " + tres + " other than cpu, mem, node and gres/gpu", name,
-                   Errs::Optimistic);
+        site_.add_loss("left out " + tres + " other than cpu, mem, node and gres/gpu", name,
+                       Errs::Optimistic);
         continue;
       }
       const auto most = kind == SlurmLimits::Mem ? slurm_memory(amount) : slurm_count(amount);
       if (most) {
-        made.most[kind] = *most / (kind == SlurmLimits::Mem ? 1000 : 1);
+        limits.most[kind] = *most / (kind == SlurmLimits::Mem ? 1000 : 1);
       } else {
         row.fail(tres, "a list such as cpu=8,mem=16G");
       }
     }
-    return made;
+    return limits;
   }
 
   // Records losses for the limits that the simulation does not model. Limits on a single job or on
@@ -72,33 +72,34 @@ class SlurmAccounts {
           "MaxJobsAccruePU", "MaxJobsAccruePA", "MaxTRESRunMinsPU", "MaxTRESRunMinsPA",
           "UsageThres", "LimitFactor"}) {
       if (enforced_ && !row.text(column).empty())
-        site_.lose("left out the limit " + column, name, Errs::Optimistic);
+        site_.add_loss("left out the limit " + column, name, Errs::Optimistic);
     }
     for (const std::string column : {"GrpJobs", "GrpTRES"}) {
       if (enforced_ && !row.has(column))
-        site_.lose("a table of sacctmgr lacks " + column, "", Errs::Optimistic);
+        site_.add_loss("a table of sacctmgr lacks " + column, "", Errs::Optimistic);
     }
   }
 
   void add_qos(const SlurmListing& row) {
-    SlurmQos made{.name = job_name_of(row.text("Name")),
-                  .priority = row.count("Priority", 0),
-                  .over_partition = row.lists("Flags", "OverPartQOS"),
-                  .limits = limits_in(row, "GrpJobs", "GrpTRES"),
-                  .per_user = limits_in(row, "MaxJobsPU", "MaxTRESPU"),
-                  .per_account = limits_in(row, "MaxJobsPA", "MaxTRESPA")};
-    if (made.name.empty()) row.fail("Name", "a name");
+    SlurmQos qos{.name = job_name_of(row.text("Name")),
+                 .priority = row.count("Priority", 0),
+                 .over_partition = row.lists("Flags", "OverPartQOS"),
+                 .limits = limits_in(row, "GrpJobs", "GrpTRES"),
+                 .per_user = limits_in(row, "MaxJobsPU", "MaxTRESPU"),
+                 .per_account = limits_in(row, "MaxJobsPA", "MaxTRESPA")};
+    if (qos.name.empty()) row.fail("Name", "a name");
     if (std::string factor = row.text("UsageFactor"); !factor.empty()) {
       std::ranges::replace(factor, ',', '.');
       const auto number = parse_quantity(factor);
       if (!number) row.fail("UsageFactor", "a number such as 1.5");
-      made.usage_factor_milli = number ? number->milli : 0;
+      qos.usage_factor_milli = number ? number->milli : 0;
     }
-    note_other_limits(row, made.name);
+    note_other_limits(row, qos.name);
     for (const std::string flag : {"NoReserve", "Relative"}) {
-      if (row.lists("Flags", flag)) site_.lose("left out the flag " + flag + " of QOS", made.name);
+      if (row.lists("Flags", flag))
+        site_.add_loss("left out the flag " + flag + " of QOS", qos.name);
     }
-    if (std::ranges::count(to_.qos, made) == 0) to_.qos.push_back(std::move(made));
+    if (std::ranges::count(to_.qos, qos) == 0) to_.qos.push_back(std::move(qos));
   }
 
   SlurmAssociation& association_of(const SlurmListing& row, const char* shares) {
@@ -107,15 +108,15 @@ class SlurmAccounts {
     if (account.empty()) row.fail("Account", "a name");
     if (!row.has("User")) row.fail("User", "this column");
     known_[{account, ""}].name = account;
-    SlurmAssociation& made = known_[{account, user}];
+    SlurmAssociation& association = known_[{account, user}];
     if (!user.empty()) {
-      made.name = user;
-      made.parent = account;
-      made.user = true;
+      association.name = user;
+      association.parent = account;
+      association.user = true;
     }
-    made.shares_of_parent = row.lists(shares, "parent");
-    if (!made.shares_of_parent) made.shares = row.count(shares, made.shares);
-    return made;
+    association.shares_of_parent = row.lists(shares, "parent");
+    if (!association.shares_of_parent) association.shares = row.count(shares, association.shares);
+    return association;
   }
 
   void add_shares(const std::vector<SlurmListing>& rows) {
@@ -137,8 +138,8 @@ class SlurmAccounts {
   void add_association(const SlurmListing& row) {
     SlurmAssociation& one = association_of(row, "Share");
     if (!row.text("Partition").empty())
-      return site_.lose("left out the separate shares and limits of associations with a partition",
-                        one.name);
+      return site_.add_loss(
+          "left out the separate shares and limits of associations with a partition", one.name);
     if (!one.user && row.has("ParentName")) one.parent = job_name_of(row.text("ParentName"));
     one.limits = limits_in(row, "GrpJobs", "GrpTRES");
     if (one.user && enforced_) one.jobs_max = row.number("MaxJobs");
@@ -160,7 +161,8 @@ class SlurmAccounts {
       const JobAccounting& of = job.accounting;
       const Key key{of.account.str(), of.user.str()};
       if (to_.weight_fair_share > 0 && !known_.contains(key))
-        site_.into.lose("users that no source lists have one share", key.second, {Errs::Either, 1});
+        site_.into.add_loss("users that no source lists have one share", key.second,
+                            {Errs::Either, 1});
       const auto qos = std::ranges::find(to_.qos, of.qos.str(), &SlurmQos::name);
       const Duration start = job.submit + job.recorded_wait.value_or(Duration{});
       const Duration runs = job.duration.value_or(Duration{});
@@ -175,7 +177,7 @@ class SlurmAccounts {
     const double left = usage_left(std::max(counted, Duration{}), half_life);
     const bool decayed = left < 1.0 / 16;
     if (decayed && to_.weight_fair_share > 0)
-      site_.lose("all usage begins at 0, as the log is too old for sshare");
+      site_.add_loss("all usage begins at 0, as the log is too old for sshare");
     for (auto& [key, one] : known_) {
       const double older = decayed ? 0 : (static_cast<double>(one.usage) - logged[key]) / left;
       one.usage = static_cast<std::int64_t>(std::clamp(older, 0.0, double{kSlurmUsageMax}));
@@ -192,7 +194,7 @@ class SlurmAccounts {
         one.shares_of_parent = true;
         one.parent.clear();
       } else if (!known_.contains({one.parent, ""})) {
-        site_.lose("accounts whose parent is unknown are at the top", one.name);
+        site_.add_loss("accounts whose parent is unknown are at the top", one.name);
         one.parent.clear();
       }
       children.emplace(one.parent, one.name);

@@ -32,7 +32,7 @@ std::string why_slurm_node_is_closed(const std::string& state) {
     return "are down";
   }
   if (has("maint") || has("$")) return "are in maintenance";
-  return has("futr") || has("future") ? kAgentsToCome : "";
+  return has("futr") || has("future") ? kPlannedAgents : "";
 }
 
 // Splits `sum` (in thousandths) into shares of whole units, in proportion to `weights`.
@@ -50,15 +50,18 @@ std::vector<std::int64_t> split_by_weight(std::int64_t sum,
 }
 
 // Splits `sum` (in thousandths) into shares of whole units that are as equal as the free capacities
-// in `room` allow. Whatever does not fit goes to the share with the most free capacity.
-std::vector<std::int64_t> split_by_room(std::int64_t sum, const std::vector<std::int64_t>& room) {
-  std::vector<std::size_t> order(room.size());
+// in `capacity` allow. Whatever does not fit goes to the share with the most free capacity.
+std::vector<std::int64_t> split_by_capacity(std::int64_t sum,
+                                            const std::vector<std::int64_t>& capacity) {
+  std::vector<std::size_t> order(capacity.size());
   std::iota(order.begin(), order.end(), 0);
-  std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) { return room[a] < room[b]; });
-  std::vector<std::int64_t> shares(room.size());
-  auto left = static_cast<std::int64_t>(room.size());
+  std::stable_sort(order.begin(), order.end(),
+                   [&](auto a, auto b) { return capacity[a] < capacity[b]; });
+  std::vector<std::int64_t> shares(capacity.size());
+  auto left = static_cast<std::int64_t>(capacity.size());
   for (const std::size_t at : order) {
-    shares[at] = left == 1 ? sum : std::clamp(room[at], std::int64_t{0}, sum / left) / 1000 * 1000;
+    shares[at] =
+        left == 1 ? sum : std::clamp(capacity[at], std::int64_t{0}, sum / left) / 1000 * 1000;
     sum -= shares[at];
     --left;
   }
@@ -76,7 +79,7 @@ void SlurmCluster::add(const SlurmNodes& nodes) {
   }
   const std::string state = slurm_lower(nodes.state);
   const bool full = state.starts_with("alloc");
-  SeenAmounts used = slurm_resources(nodes.used_gres).value_or(SlurmResources()).amounts;
+  SnapshotAmounts used = slurm_resources(nodes.used_gres).value_or(SlurmResources()).amounts;
   used.cpus = nodes.used_cpus.value_or(full ? nodes.cpus : 0) * 1000;
   used.mem = nodes.used_mem_milli.value_or(0);
   for (const std::string& name : nodes.names) {
@@ -85,34 +88,36 @@ void SlurmCluster::add(const SlurmNodes& nodes) {
     }
     const auto [known, fresh] = nodes_.try_emplace(name, into_.agents.size());
     if (fresh) {
-      SeenAgent made{.id = name, .name = name, .closed = why_slurm_node_is_closed(nodes.state)};
-      made.total = {.cpus = nodes.cpus * 1000,
-                    .mem = nodes.mem_milli,
-                    .gpus = devices->amounts.gpus,
-                    .others = devices->amounts.others};
-      made.instance_type = nodes.instance_type;
+      SnapshotAgent imported{
+          .id = name, .name = name, .closed_reason = why_slurm_node_is_closed(nodes.state)};
+      imported.total = {.cpus = nodes.cpus * 1000,
+                        .mem = nodes.mem_milli,
+                        .gpus = devices->amounts.gpus,
+                        .others = devices->amounts.others};
+      imported.instance_type = nodes.instance_type;
       if (!devices->other.empty())
-        into_.lose(kSlurmOthersLoss, devices->other, {Errs::Either, 0, 1});
+        into_.add_loss(kSlurmOthersLoss, devices->other, {Errs::Either, 0, 1});
       if (state.empty())
-        into_.lose("nodes without a state take jobs", name, {Errs::Optimistic, 0, 1});
+        into_.add_loss("nodes without a state take jobs", name, {Errs::Optimistic, 0, 1});
       if (nodes.threads > 1) {
-        into_.lose("Slurm can round the CPUs of new jobs up to whole cores", name,
-                   {Errs::Optimistic, 0, 1});
+        into_.add_loss("Slurm can round the CPUs of new jobs up to whole cores", name,
+                       {Errs::Optimistic, 0, 1});
       }
-      if (!devices->gpu_models.empty()) made.gpu_model = devices->gpu_models.front();
+      if (!devices->gpu_models.empty()) imported.gpu_model = devices->gpu_models.front();
       if (devices->gpu_models.size() > 1) {
-        into_.lose("kept only the first GPU model of nodes with several", name,
-                   {Errs::Either, 0, 1});
+        into_.add_loss("kept only the first GPU model of nodes with several", name,
+                       {Errs::Either, 0, 1});
       }
-      into_.agents.push_back(std::move(made));
+      into_.agents.push_back(std::move(imported));
     }
-    SeenAgent& agent = into_.agents[known->second];
-    agent.used += used.above(agent.used);
+    SnapshotAgent& agent = into_.agents[known->second];
+    agent.used += used.excess_over(agent.used);
     for (const std::string& feature : nodes.features) agent.attributes[feature] = "true";
     for (const std::string& partition : nodes.partitions) partitions_[partition].nodes.insert(name);
     if (state.find("reserved") != std::string::npos || state.starts_with("resv"))
       reserved_.insert(name);
-    if (!full && !state.starts_with("idle") && !state.starts_with("res") && agent.closed.empty())
+    if (!full && !state.starts_with("idle") && !state.starts_with("res") &&
+        agent.closed_reason.empty())
       maybe_busy_.insert(name);
     if (nodes.used_cpus && nodes.used_mem_milli &&
         (agent.total.gpus == 0 || !nodes.used_gres.empty()))
@@ -128,9 +133,9 @@ void SlurmCluster::add(SlurmJob job) {
   const bool runs = is({"running", "r", "configuring", "cf", "completing", "cg", "stopped", "st"});
   const bool has_ended = is({"completing", "cg"}) && job.hosts.empty();
   if (is({"suspended", "s"}))
-    return into_.lose("left out suspended jobs", job.id, {Errs::Optimistic, 1});
+    return into_.add_loss("left out suspended jobs", job.id, {Errs::Optimistic, 1});
   if (has_ended || (!runs && !is({"pending", "pd", "requeued", "rq"}))) {
-    return into_.remark("left out jobs that neither run nor wait", job.id);
+    return into_.add_remark("left out jobs that neither run nor wait", job.id);
   }
   job.sharing = slurm_lower(job.sharing);
   if (job.sharing == "user" && !job.user.empty()) exclusive_users_.insert(job.user);
@@ -151,7 +156,7 @@ void SlurmCluster::add(SlurmJob job) {
     }
   }
   if (!kept.sum.other.empty())
-    into_.lose(kSlurmOthersLoss, kept.sum.other, {Errs::Optimistic, placed.tasks()});
+    into_.add_loss(kSlurmOthersLoss, kept.sum.other, {Errs::Optimistic, placed.tasks()});
   tasks_ += placed.tasks();
   if (tasks_ > kSlurmTasksMax) {
     return into_.fail("the jobs have too many tasks; expected at most 10000000");
@@ -159,13 +164,13 @@ void SlurmCluster::add(SlurmJob job) {
   jobs_.push_back(std::move(placed));
 }
 
-SeenFramework& SlurmCluster::framework_of(const SlurmJob& job) {
+SnapshotFramework& SlurmCluster::framework_of(const SlurmJob& job) {
   const std::vector<std::string> accounts = slurm_items(job.account);
   const std::vector<std::string> partitions = slurm_items(job.partitions);
   const std::string place = join_texts(partitions, ".");
   const std::string owner = accounts.empty() ? "" : accounts.front();
   const auto [found, fresh] = into_.frameworks.try_emplace(owner + ' ' + place);
-  SeenFramework& framework = found->second;
+  SnapshotFramework& framework = found->second;
   if (!fresh) return framework;
   framework.name = owner + (owner.empty() || place.empty() ? "" : ".") + place;
   framework.role = owner.empty() ? "*" : owner;
@@ -176,14 +181,14 @@ SeenFramework& SlurmCluster::framework_of(const SlurmJob& job) {
 void SlurmCluster::add_waiting(const Placed& placed) {
   const SlurmJob& job = placed.job;
   const auto nodes = static_cast<std::int64_t>(placed.nodes());
-  into_.lose("left out the priorities, holds, dependencies and limits of waiting jobs", job.id,
-             {Errs::Either, placed.tasks()});
+  into_.add_loss("left out the priorities, holds, dependencies and limits of waiting jobs", job.id,
+                 {Errs::Either, placed.tasks()});
   if (nodes > 1)
-    into_.lose("waiting jobs with several nodes start node by node", job.id,
-               {Errs::Either, placed.tasks()});
+    into_.add_loss("waiting jobs with several nodes start node by node", job.id,
+                   {Errs::Either, placed.tasks()});
   const auto each = [&](std::int64_t sum) { return (sum / 1000 + nodes - 1) / nodes * 1000; };
-  const SeenAmounts& sum = job.sum.amounts;
-  SeenAmounts needs{.cpus = each(sum.cpus), .mem = each(sum.mem), .gpus = each(sum.gpus)};
+  const SnapshotAmounts& sum = job.sum.amounts;
+  SnapshotAmounts needs{.cpus = each(sum.cpus), .mem = each(sum.mem), .gpus = each(sum.gpus)};
   for (const auto& [name, milli] : sum.others) needs.others[name] = each(milli);
   framework_of(job).tasks.push_back(
       {.name = job.id,
@@ -194,9 +199,9 @@ void SlurmCluster::add_waiting(const Placed& placed) {
        .rules = rules_of(placed)});
 }
 
-void SlurmCluster::add_running(const Placed& placed, std::map<std::string, Room>& rooms) {
+void SlurmCluster::add_running(const Placed& placed, std::map<std::string, NodeRemainder>& rooms) {
   const SlurmJob& job = placed.job;
-  std::vector<SeenAmounts> needs(placed.hosts.size());
+  std::vector<SnapshotAmounts> needs(placed.hosts.size());
   bool guessed = false;
   const auto split = [&](const std::string& name, std::int64_t sum,
                          std::int64_t SlurmJob::Part::*part) {
@@ -218,7 +223,7 @@ void SlurmCluster::add_running(const Placed& placed, std::map<std::string, Room>
         all_report ? std::accumulate(unexplained.begin(), unexplained.end(), std::int64_t{0}) : 0;
     guessed = guessed || (!known && needs.size() > 1 && reported != sum);
     const auto shares = known ? split_by_weight(sum, weights)
-                              : split_by_room(sum, reported >= sum ? unexplained : free);
+                              : split_by_capacity(sum, reported >= sum ? unexplained : free);
     for (std::size_t i = 0; i < needs.size(); ++i) needs[i][name] = shares[i];
   };
   split("cpus", job.sum.amounts.cpus, &SlurmJob::Part::cores);
@@ -226,28 +231,29 @@ void SlurmCluster::add_running(const Placed& placed, std::map<std::string, Room>
   split("gpus", job.sum.amounts.gpus, &SlurmJob::Part::gpus);
   for (const auto& [name, milli] : job.sum.amounts.others) split(name, milli, nullptr);
   if (guessed)
-    into_.lose("guessed what jobs have on each of their nodes", job.id,
-               {Errs::Either, needs.size()});
-  SeenFramework& framework = framework_of(job);
+    into_.add_loss("guessed what jobs have on each of their nodes", job.id,
+                   {Errs::Either, needs.size()});
+  SnapshotFramework& framework = framework_of(job);
   const std::uint32_t rules = rules_of(placed);
   for (std::size_t i = 0; i < needs.size(); ++i) {
     const std::string& host = placed.hosts[i];
     const auto node = nodes_.find(host);
     const bool listed = node != nodes_.end();
-    Room& room = rooms[host];
+    NodeRemainder& remainder = rooms[host];
     // If Slurm is configured not to count memory, each job lists all memory of its node. So cap the
     // job's memory at what the node has left.
-    if (needs[i].mem > room.free.mem && listed) {
-      needs[i].mem = room.free.mem;
-      into_.lose("reduced the memory of jobs to what their nodes have left", job.id,
-                 {Errs::Either, 1});
+    if (needs[i].mem > remainder.free.mem && listed) {
+      needs[i].mem = remainder.free.mem;
+      into_.add_loss("reduced the memory of jobs to what their nodes have left", job.id,
+                     {Errs::Either, 1});
     }
-    if (std::erase_if(needs[i].others,
-                      [&](const auto& one) { return one.second > room.free[one.first]; }) > 0) {
-      into_.lose("left out generic resources of jobs that their nodes do not list", job.id,
-                 {Errs::Optimistic, 1});
+    if (std::erase_if(needs[i].others, [&](const auto& one) {
+          return one.second > remainder.free[one.first];
+        }) > 0) {
+      into_.add_loss("left out generic resources of jobs that their nodes do not list", job.id,
+                     {Errs::Optimistic, 1});
     }
-    room = {room.free.above(needs[i]), room.unexplained.above(needs[i])};
+    remainder = {remainder.free.excess_over(needs[i]), remainder.unexplained.excess_over(needs[i])};
     framework.tasks.push_back(
         {.name = needs.size() == 1 ? job.id : job.id + "." + std::to_string(i),
          .agent = host,
@@ -266,11 +272,11 @@ void SlurmCluster::finish() {
   check_settings();
   for (const std::string& name : maybe_busy_) {
     if (with_known_use_.contains(name)) continue;
-    into_.lose(
+    into_.add_loss(
         "only listed jobs count on nodes that do not report their use; add `scontrol -d show node`",
         name, {Errs::Optimistic, 0, 1});
   }
-  std::map<std::string, Room> rooms;
+  std::map<std::string, NodeRemainder> rooms;
   for (const auto& [name, index] : nodes_)
     rooms[name] = {into_.agents[index].total, into_.agents[index].used};
   // Add the jobs whose resources per node are known first, so that the other jobs are split

@@ -52,7 +52,7 @@ struct SlurmPartition {
   bool exclusive = false;
   // True if the partition has restrictions that can refuse a job despite free capacity.
   bool limited = false;
-  bool shares = false;  // True if the partition oversubscribes nodes or preempts jobs.
+  bool oversubscribes = false;  // True if the partition oversubscribes nodes or preempts jobs.
   bool has_time_limit = false;
 };
 
@@ -121,9 +121,10 @@ class SlurmCluster {
   };
 
   // The resources that a node has left while the running jobs are being added.
-  struct Room {
-    SeenAmounts free;
-    SeenAmounts unexplained;  // The part of the node's reported use that no added job accounts for.
+  struct NodeRemainder {
+    SnapshotAmounts free;
+    SnapshotAmounts
+        unexplained;  // The part of the node's reported use that no added job accounts for.
   };
 
   // The next two functions are defined in slurm_records.cpp.
@@ -145,9 +146,9 @@ class SlurmCluster {
 
   void add(const SlurmNodes& nodes);
   void add(SlurmJob job);
-  SeenFramework& framework_of(const SlurmJob& job);
+  SnapshotFramework& framework_of(const SlurmJob& job);
   void add_waiting(const Placed& placed);
-  void add_running(const Placed& placed, std::map<std::string, Room>& rooms);
+  void add_running(const Placed& placed, std::map<std::string, NodeRemainder>& rooms);
 
   ClusterSnapshot& into_;
   // Maps each node name to the index of its agent in the snapshot.

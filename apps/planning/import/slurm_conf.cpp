@@ -135,8 +135,8 @@ void SlurmConf::read_line(std::string_view line, std::size_t number) {
   const std::string_view word = line.substr(0, line.find_first_of(" \t="));
   if (line.empty()) return;
   if (same_word(word, "Include")) {
-    return into_.lose("files that slurm.conf includes count only if they are sources too",
-                      std::string(trimmed(line.substr(word.size()))), {Errs::Either});
+    return into_.add_loss("files that slurm.conf includes count only if they are sources too",
+                          std::string(trimmed(line.substr(word.size()))), {Errs::Either});
   }
   const std::string place = "line " + std::to_string(number);
   const auto pairs = conf_pairs(line);
@@ -148,31 +148,31 @@ void SlurmConf::read_line(std::string_view line, std::size_t number) {
   }
   const bool of_nodes = same_word(word, "NodeName");
   const bool of_partition = same_word(word, "PartitionName");
-  SlurmListing made("slurm.conf, " + place, into_);
-  if (of_nodes || of_partition) made.add(of_nodes ? node_defaults_ : partition_defaults_);
-  for (const auto& [key, value] : *pairs) set_conf_value(made, key, value);
-  const std::string name = made.text(word);
+  SlurmListing listing("slurm.conf, " + place, into_);
+  if (of_nodes || of_partition) listing.add(of_nodes ? node_defaults_ : partition_defaults_);
+  for (const auto& [key, value] : *pairs) set_conf_value(listing, key, value);
+  const std::string name = listing.text(word);
   if ((of_nodes || of_partition) && same_word(name, "DEFAULT")) {
-    (of_nodes ? node_defaults_ : partition_defaults_) = made;
+    (of_nodes ? node_defaults_ : partition_defaults_) = listing;
   } else if (of_nodes || of_partition) {
-    (of_nodes ? nodes_ : partitions_).push_back(made);
+    (of_nodes ? nodes_ : partitions_).push_back(listing);
   } else if (same_word(word, "NodeSet")) {
-    node_sets_.insert_or_assign(name, made);
+    node_sets_.insert_or_assign(name, listing);
   } else if (same_word(word, "DownNodes")) {
-    into_.lose("left out DownNodes of slurm.conf", name, {Errs::Optimistic});
+    into_.add_loss("left out DownNodes of slurm.conf", name, {Errs::Optimistic});
   } else {
-    settings_.add(made);
+    settings_.add(listing);
     has_settings_ = true;
   }
 }
 
 SlurmListing SlurmConf::settings() const {
-  SlurmListing made = settings_;
-  if (!made.has("AccountingStorageEnforce")) made.set("AccountingStorageEnforce", "none");
+  SlurmListing listing = settings_;
+  if (!listing.has("AccountingStorageEnforce")) listing.set("AccountingStorageEnforce", "none");
   // Multifactor is the default since Slurm 23.11. Without weights, it orders jobs in the same way
   // as the older default.
-  if (!made.has("PriorityType")) made.set("PriorityType", "priority/multifactor");
-  return made;
+  if (!listing.has("PriorityType")) listing.set("PriorityType", "priority/multifactor");
+  return listing;
 }
 
 std::vector<std::string> SlurmConf::hosts(const SlurmListing& line, std::string_view key) const {

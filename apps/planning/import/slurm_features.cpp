@@ -14,7 +14,7 @@ class FeatureParser {
 
   explicit FeatureParser(std::string_view text) : rest_(text) {}
 
-  Choices whole() {
+  Choices parse() {
     Choices found = expression(0);
     return rest_.empty() ? found : Choices();
   }
@@ -39,7 +39,7 @@ class FeatureParser {
       if (either) {
         left.insert(left.end(), right.begin(), right.end());
       } else {
-        left = both_alternatives(left, right);
+        left = conjunction_of(left, right);
       }
       if (right.empty() || left.size() > kChoicesMax) return {};
     }
@@ -68,18 +68,18 @@ class FeatureParser {
 std::optional<SlurmFeatures> slurm_features(std::string_view text) {
   constexpr std::size_t kExpressionBytesMax = 1024;
   if (text.size() > kExpressionBytesMax) return std::nullopt;
-  SlurmFeatures made{text.empty() ? FeatureParser::Choices(1) : FeatureParser(text).whole(),
-                     text.find_first_of("[*") != std::string_view::npos};
-  return made.any_of.empty() ? std::nullopt : std::optional(made);
+  SlurmFeatures features{text.empty() ? FeatureParser::Choices(1) : FeatureParser(text).parse(),
+                         text.find_first_of("[*") != std::string_view::npos};
+  return features.any_of.empty() ? std::nullopt : std::optional(features);
 }
 
-std::vector<placement::Selector> both_alternatives(const std::vector<placement::Selector>& a,
-                                                   const std::vector<placement::Selector>& b) {
+std::vector<placement::Selector> conjunction_of(const std::vector<placement::Selector>& a,
+                                                const std::vector<placement::Selector>& b) {
   std::vector<placement::Selector> all;
   for (const placement::Selector& first : a) {
     for (const placement::Selector& second : b) {
-      placement::Selector& made = all.emplace_back(first);
-      made.insert(made.end(), second.begin(), second.end());
+      placement::Selector& combined = all.emplace_back(first);
+      combined.insert(combined.end(), second.begin(), second.end());
     }
   }
   return all;

@@ -24,7 +24,7 @@ struct SlurmFeatures {
 
 // Returns the conjunction of two lists of alternatives: each result combines one alternative from
 // `a` with one from `b`.
-[[nodiscard]] std::vector<placement::Selector> both_alternatives(
+[[nodiscard]] std::vector<placement::Selector> conjunction_of(
     const std::vector<placement::Selector>& a, const std::vector<placement::Selector>& b);
 
 }  // namespace meseta::planning

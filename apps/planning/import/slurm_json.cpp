@@ -52,31 +52,31 @@ SlurmNodes slurm_node(Json node) {
 
 // Reads one row of `sinfo --json`, in the format used since Slurm 23.02.
 SlurmNodes slurm_row(Json row, ClusterSnapshot& snapshot) {
-  SlurmNodes made{.names = texts_in(row, "/nodes/nodes"),
-                  .state = join_texts(slurm_words(row, "/node/state"), "+"),
-                  .gres = text_in(row, "/gres/total"),
-                  .partitions = slurm_words(row, "/partition/name"),
-                  .features = slurm_words(row, "/features/total")};
-  if (made.names.empty()) return made;
+  SlurmNodes nodes{.names = texts_in(row, "/nodes/nodes"),
+                   .state = join_texts(slurm_words(row, "/node/state"), "+"),
+                   .gres = text_in(row, "/gres/total"),
+                   .partitions = slurm_words(row, "/partition/name"),
+                   .features = slurm_words(row, "/features/total")};
+  if (nodes.names.empty()) return nodes;
   const auto least = [&](const std::string& of, std::int64_t otherwise) {
     const auto most = slurm_number(row, of + "/maximum");
     const std::int64_t found =
         slurm_number(row, of + "/minimum").value_or(most.value_or(otherwise));
     if (most && *most != found) {
-      snapshot.fail("the nodes in the row of " + quote_input(made.names.front()) +
+      snapshot.fail("the nodes in the row of " + quote_input(nodes.names.front()) +
                     " differ; expected the output of `scontrol show nodes --json`");
     }
     return found;
   };
-  const auto count = static_cast<std::int64_t>(made.names.size());
-  made.cpus = least("/cpus", slurm_number(row, "/cpus/total").value_or(0) / count);
-  made.mem_milli = least("/memory", 0) * 1000;
-  made.threads = slurm_number(row, "/threads/maximum").value_or(1);
-  if (count > 1) return made;
-  made.used_cpus = slurm_number(row, "/cpus/allocated");
-  if (const auto used = slurm_number(row, "/memory/allocated")) made.used_mem_milli = *used * 1000;
-  made.used_gres = text_in(row, "/gres/used");
-  return made;
+  const auto count = static_cast<std::int64_t>(nodes.names.size());
+  nodes.cpus = least("/cpus", slurm_number(row, "/cpus/total").value_or(0) / count);
+  nodes.mem_milli = least("/memory", 0) * 1000;
+  nodes.threads = slurm_number(row, "/threads/maximum").value_or(1);
+  if (count > 1) return nodes;
+  nodes.used_cpus = slurm_number(row, "/cpus/allocated");
+  if (const auto used = slurm_number(row, "/memory/allocated")) nodes.used_mem_milli = *used * 1000;
+  nodes.used_gres = text_in(row, "/gres/used");
+  return nodes;
 }
 
 SlurmJob::Part slurm_part(Json node) {
@@ -108,7 +108,7 @@ std::vector<SlurmJob::Part> slurm_parts(Json job) {
   return parts;
 }
 
-void add_slurm_wishes(Json job, SlurmJob& to) {
+void add_slurm_constraints(Json job, SlurmJob& to) {
   const auto words = [&](const char* key) { return join_texts(slurm_words(job, key), ","); };
   to.user = text_in(job, "user_name");
   to.features = text_in(job, "features");
@@ -127,40 +127,40 @@ void add_slurm_wishes(Json job, SlurmJob& to) {
 
 SlurmJob slurm_job(Json job, std::int64_t now, ClusterSnapshot& snapshot) {
   const std::vector<std::string> state = slurm_words(job, "job_state");
-  SlurmJob made{.id = std::to_string(slurm_number(job, "job_id").value_or(0)),
-                .account = text_in(job, "account"),
-                .partitions = text_in(job, "partition"),
-                .state = state.empty() ? "" : state.front(),
-                .array = text_in(job, "array_task_string"),
-                .hosts = text_in(job, "nodes")};
-  const bool waits = made.state == "PENDING";
+  SlurmJob parsed{.id = std::to_string(slurm_number(job, "job_id").value_or(0)),
+                  .account = text_in(job, "account"),
+                  .partitions = text_in(job, "partition"),
+                  .state = state.empty() ? "" : state.front(),
+                  .array = text_in(job, "array_task_string"),
+                  .hosts = text_in(job, "nodes")};
+  const bool waits = parsed.state == "PENDING";
   std::string tres = waits ? "" : text_in(job, "tres_alloc_str");
   if (tres.empty()) tres = text_in(job, "tres_req_str");
   const auto sum = slurm_resources(tres);
-  if (!sum || (tres.empty() && (waits || made.state == "RUNNING"))) {
-    snapshot.fail("job " + quote_input(made.id) + ": tres_alloc_str or tres_req_str is " +
+  if (!sum || (tres.empty() && (waits || parsed.state == "RUNNING"))) {
+    snapshot.fail("job " + quote_input(parsed.id) + ": tres_alloc_str or tres_req_str is " +
                   quote_input(tres) + "; expected a text such as cpu=8,mem=16G,node=2");
   }
-  made.sum = sum.value_or(SlurmResources());
+  parsed.sum = sum.value_or(SlurmResources());
   const auto complete = [&](const std::string& devices, std::int64_t times) {
-    made.sum.complete_gpus(slurm_resources(devices).value_or(SlurmResources()), times);
+    parsed.sum.complete_gpus(slurm_resources(devices).value_or(SlurmResources()), times);
   };
   complete(join_texts(texts_in(job, "gres_detail"), ","), 1);
   complete(text_in(job, "tres_per_job"), 1);
-  complete(text_in(job, "tres_per_node"), made.sum.nodes);
+  complete(text_in(job, "tres_per_node"), parsed.sum.nodes);
   complete(text_in(job, "tres_per_task"), slurm_number(job, "tasks").value_or(1));
-  add_slurm_wishes(job, made);
-  if (!waits) made.parts = slurm_parts(job);
+  add_slurm_constraints(job, parsed);
+  if (!waits) parsed.parts = slurm_parts(job);
   if (const auto minutes = slurm_number(job, "time_limit")) {
     const std::int64_t ran = waits ? 0 : now - slurm_number(job, "start_time").value_or(now);
-    made.seconds_left = *minutes * 60 - std::max<std::int64_t>(ran, 0);
+    parsed.seconds_left = *minutes * 60 - std::max<std::int64_t>(ran, 0);
   }
-  return made;
+  return parsed;
 }
 
 // Estimates when the file was written, which the file does not say. Returns the latest time that
 // the file mentions, in seconds since 1970.
-std::int64_t slurm_present(Json document) {
+std::int64_t estimate_listing_time(Json document) {
   std::int64_t now = slurm_number(document, "last_update").value_or(0);
   for (const Json job : list_in(document, "jobs")) {
     for (const char* const key : {"submit_time", "last_sched_evaluation"}) {
@@ -181,7 +181,7 @@ bool SlurmCluster::read_json(Json document) {
   if (!has_jobs && !lists("nodes", "cpus") && !lists("sinfo", "nodes")) return false;
   for (const Json node : list_in(document, "nodes")) add(slurm_node(node));
   for (const Json row : list_in(document, "sinfo")) add(slurm_row(row, into_));
-  const std::int64_t now = slurm_present(document);
+  const std::int64_t now = estimate_listing_time(document);
   for (const Json job : list_in(document, "jobs")) add(slurm_job(job, now, into_));
   if (has_jobs) into_.has_task_list = true;
   return true;

@@ -112,7 +112,7 @@ std::optional<Duration> SlurmListing::span(std::string_view name) const {
   return std::nullopt;
 }
 
-std::int64_t SlurmListing::moment(std::string_view name) const {
+std::int64_t SlurmListing::timestamp(std::string_view name) const {
   const auto found = saved_time(text(name), date_order_of(text(name)));
   if (!found) fail(name, "a time such as 2030-01-31T22:00:00");
   return found.value_or(0);
@@ -142,7 +142,7 @@ void SlurmListings::read(meseta::Rows rows, ClusterSnapshot& snapshot) {
     // Slurm's names are in lower case, so only a capitalized word such as `Total` marks a row of
     // sums.
     if (is_total_word(cells[0]) && cells[0][0] >= 'A' && cells[0][0] <= 'Z') {
-      snapshot.remark("left out rows of totals", cells[0]);
+      snapshot.add_remark("left out rows of totals", cells[0]);
       continue;
     }
     if (cells.size() != headings.keys.size()) {

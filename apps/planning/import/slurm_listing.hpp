@@ -35,7 +35,7 @@ class SlurmListing {
   [[nodiscard]] std::uint32_t count(std::string_view name, std::uint32_t otherwise) const;
   [[nodiscard]] std::optional<Duration> span(std::string_view name) const;
   // Returns a timestamp in seconds since 1970. A missing value is an error.
-  [[nodiscard]] std::int64_t moment(std::string_view name) const;
+  [[nodiscard]] std::int64_t timestamp(std::string_view name) const;
   // Returns true if the comma-separated value `name` contains `item`.
   [[nodiscard]] bool lists(std::string_view name, std::string_view item) const;
   void fail(std::string_view name, const std::string& expected) const;

@@ -41,9 +41,9 @@ class SlurmRecord {
   }
 
   [[nodiscard]] SlurmListing listing() const {
-    SlurmListing made(std::string(kind_) + " " + quote_input(text(kind_)), snapshot_);
-    for (const auto& [key, found] : fields_) made.set(key, found);
-    return made;
+    SlurmListing result(std::string(kind_) + " " + quote_input(text(kind_)), snapshot_);
+    for (const auto& [key, found] : fields_) result.set(key, found);
+    return result;
   }
 
   void require(std::string_view key) const {
@@ -154,7 +154,8 @@ void describe_partition(const SlurmListing& listing, const std::vector<std::stri
   to.limited = differs("MinNodes", "0") && differs("MinNodes", "1");
   to.up = !differs("State", "UP");
   to.exclusive = listing.lists("OverSubscribe", "EXCLUSIVE");
-  to.shares = (!to.exclusive && differs("OverSubscribe", "NO")) || differs("PreemptMode", "OFF");
+  to.oversubscribes =
+      (!to.exclusive && differs("OverSubscribe", "NO")) || differs("PreemptMode", "OFF");
   for (const auto& [key, usual] : kWithoutLimits) to.limited = to.limited || differs(key, usual);
 }
 

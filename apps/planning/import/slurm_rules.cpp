@@ -18,7 +18,7 @@ void require_any(const std::vector<placement::Selector>& any_of, placement::Rule
   if (any_of.size() == 1) {
     to.constraints.insert(to.constraints.end(), any_of[0].begin(), any_of[0].end());
   } else if (!any_of.empty()) {
-    to.any_of = to.any_of.empty() ? any_of : both_alternatives(to.any_of, any_of);
+    to.any_of = to.any_of.empty() ? any_of : conjunction_of(to.any_of, any_of);
   }
 }
 
@@ -40,9 +40,9 @@ bool add_host_list(const std::string& list, bool excluded, std::uint64_t nodes,
 
 void SlurmCluster::apply_partitions() {
   if (partitions_.empty())
-    return into_.lose("no source lists partitions", "", {Errs::Optimistic, 0, nodes_.size()});
+    return into_.add_loss("no source lists partitions", "", {Errs::Optimistic, 0, nodes_.size()});
   for (const auto& [node, index] : nodes_) {
-    SeenAgent& agent = into_.agents[index];
+    SnapshotAgent& agent = into_.agents[index];
     SlurmPartition all{.described = true, .up = false, .exclusive = true};
     for (const auto& [name, partition] : partitions_) {
       if (!partition.up || (!partition.nodes.contains(node) && !partition.nodes.contains("ALL")))
@@ -51,21 +51,22 @@ void SlurmCluster::apply_partitions() {
       all = {.described = all.described && partition.described,
              .exclusive = all.exclusive && partition.exclusive,
              .limited = all.limited || partition.limited,
-             .shares = all.shares || partition.shares,
+             .oversubscribes = all.oversubscribes || partition.oversubscribes,
              .has_time_limit = all.has_time_limit || partition.has_time_limit};
     }
-    if (!all.up && agent.closed.empty()) agent.closed = "are in no partition that is up";
+    if (!all.up && agent.closed_reason.empty())
+      agent.closed_reason = "are in no partition that is up";
     if (all.up && all.exclusive) agent.terms.tasks_max = 1;
     if (!all.described)
-      into_.lose("the settings of partitions are unknown; add `scontrol show partition`", "",
-                 {Errs::Either, 0, 1});
+      into_.add_loss("the settings of partitions are unknown; add `scontrol show partition`", "",
+                     {Errs::Either, 0, 1});
     if (all.limited)
-      into_.lose("left out who may use partitions, and their limits", node,
-                 {Errs::Optimistic, 0, 1});
+      into_.add_loss("left out who may use partitions, and their limits", node,
+                     {Errs::Optimistic, 0, 1});
     if (all.has_time_limit)
-      into_.lose("left out the time limits of partitions", node, {Errs::Optimistic, 0, 1});
-    if (all.shares)
-      into_.lose("left out oversubscription and preemption", node, {Errs::Pessimistic, 0, 1});
+      into_.add_loss("left out the time limits of partitions", node, {Errs::Optimistic, 0, 1});
+    if (all.oversubscribes)
+      into_.add_loss("left out oversubscription and preemption", node, {Errs::Pessimistic, 0, 1});
   }
 }
 
@@ -73,22 +74,22 @@ void SlurmCluster::check_settings() {
   const LossExtent all{Errs::Optimistic, 0, nodes_.size()};
   const std::string enforced = config_.text("AccountingStorageEnforce");
   if (listings_.any_table())
-    into_.remark("left out sacctmgr and sshare, which only a replay of sacct uses");
+    into_.add_remark("left out sacctmgr and sshare, which only a replay of sacct uses");
   if (enforced.empty()) {
-    into_.lose("accounts and QOS can have limits; add `scontrol show config`", "", all);
+    into_.add_loss("accounts and QOS can have limits; add `scontrol show config`", "", all);
   } else if (enforced != "none") {
-    into_.lose("left out the limits of accounts and QOS", "", all);
+    into_.add_loss("left out the limits of accounts and QOS", "", all);
   }
   if (config_.text("SelectType") == "select/linear" ||
       config_.text("SelectTypeParameters").find("CR_SOCKET") != std::string::npos) {
-    into_.lose("Slurm gives new jobs whole nodes or sockets", "", all);
+    into_.add_loss("Slurm gives new jobs whole nodes or sockets", "", all);
   }
 }
 
 void SlurmCluster::apply_reservations() {
   if (!has_reservation_list_) {
-    into_.lose("reservations may be missing; add `scontrol show reservation`", "",
-               {Errs::Optimistic, 0, nodes_.size()});
+    into_.add_loss("reservations may be missing; add `scontrol show reservation`", "",
+                   {Errs::Optimistic, 0, nodes_.size()});
   }
   for (const auto& [name, reservation] : reservations_) {
     std::uint64_t agents = 0;
@@ -100,15 +101,15 @@ void SlurmCluster::apply_reservations() {
       if (reservation.active) reserved_.insert(node);
     }
     if (agents > 0 && !reservation.active) {
-      into_.lose("reservations that begin later do not block jobs", name,
-                 {Errs::Optimistic, 0, agents});
+      into_.add_loss("reservations that begin later do not block jobs", name,
+                     {Errs::Optimistic, 0, agents});
     } else if (reservation.partial) {
-      into_.lose("reservations of some cores take their whole nodes", name,
-                 {Errs::Either, 0, agents});
+      into_.add_loss("reservations of some cores take their whole nodes", name,
+                     {Errs::Either, 0, agents});
     }
   }
   for (const std::string& node : reserved_) {
-    SeenAgent& agent = into_.agents[nodes_.at(node)];
+    SnapshotAgent& agent = into_.agents[nodes_.at(node)];
     agent.terms.taints.push_back({.key = kSlurmReserved});
     agent.attributes[kSlurmReserved] = "true";
   }
@@ -116,7 +117,7 @@ void SlurmCluster::apply_reservations() {
 
 placement::Rules SlurmCluster::partition_rules(const SlurmJob& job) const {
   const std::vector<std::string> names = slurm_items(job.partitions);
-  placement::Rules made{.name = join_texts(names, ".")};
+  placement::Rules partition_set{.name = join_texts(names, ".")};
   std::vector<placement::Selector> any_of;
   bool exclusive = true;
   for (const std::string& name : names) {
@@ -125,9 +126,9 @@ placement::Rules SlurmCluster::partition_rules(const SlurmJob& job) const {
     any_of.emplace_back().push_back({.property = "partition-" + name});
     exclusive = exclusive && found->second.exclusive;
   }
-  require_any(any_of, made);
-  if (exclusive && !any_of.empty()) made.anti_affinity.push_back({.per = "hostname"});
-  return made;
+  require_any(any_of, partition_set);
+  if (exclusive && !any_of.empty()) partition_set.anti_affinity.push_back({.per = "hostname"});
+  return partition_set;
 }
 
 void SlurmCluster::add_sharing(const Placed& placed, placement::Rules& to) {
@@ -136,8 +137,8 @@ void SlurmCluster::add_sharing(const Placed& placed, placement::Rules& to) {
   const bool of_group =
       job.sharing == "mcs" || job.sharing == "topo" || (job.sharing == "user" && job.user.empty());
   if (of_group)
-    into_.lose("jobs that share only within a group have their nodes to themselves", job.id,
-               {Errs::Either, placed.tasks()});
+    into_.add_loss("jobs that share only within a group have their nodes to themselves", job.id,
+                   {Errs::Either, placed.tasks()});
   if (of_group || job.sharing == "no" || job.sharing == "none")
     to.anti_affinity = {{.per = "hostname"}};
   if (!to.anti_affinity.empty()) return;
@@ -156,38 +157,39 @@ std::uint32_t SlurmCluster::rules_of(const Placed& placed) {
   constexpr std::size_t kAlternativesMax = 1000;
   const SlurmJob& job = placed.job;
   const LossExtent extent{Errs::Optimistic, placed.tasks()};
-  placement::Rules made = partition_rules(job);
-  if (!partitions_.empty() && made.constraints.empty() && made.any_of.empty()) {
-    into_.lose("jobs of unknown partitions can use any node", job.id, extent);
+  placement::Rules job_rules = partition_rules(job);
+  if (!partitions_.empty() && job_rules.constraints.empty() && job_rules.any_of.empty()) {
+    into_.add_loss("jobs of unknown partitions can use any node", job.id, extent);
   }
-  made.name = "job-" + job.id;
-  made.replaced = job.requeues;
+  job_rules.name = "job-" + job.id;
+  job_rules.replaced = job.requeues;
   auto features = slurm_features(join_texts(slurm_items(job.features), ","));
-  if (features && features->any_of.size() * made.any_of.size() > kAlternativesMax) features.reset();
-  if (features) require_any(features->any_of, made);
+  if (features && features->any_of.size() * job_rules.any_of.size() > kAlternativesMax)
+    features.reset();
+  if (features) require_any(features->any_of, job_rules);
   if (!features || features->of_whole_job)
-    into_.lose("left out parts of the --constraint of jobs", job.id, extent);
-  const bool has_required = add_host_list(job.required_hosts, false, placed.nodes(), made);
-  if (!add_host_list(job.excluded_hosts, true, 0, made) || !has_required) {
-    into_.lose("left out the --nodelist or --exclude of jobs", job.id, extent);
+    into_.add_loss("left out parts of the --constraint of jobs", job.id, extent);
+  const bool has_required = add_host_list(job.required_hosts, false, placed.nodes(), job_rules);
+  if (!add_host_list(job.excluded_hosts, true, 0, job_rules) || !has_required) {
+    into_.add_loss("left out the --nodelist or --exclude of jobs", job.id, extent);
   }
   if (const std::vector<std::string> names = slurm_items(job.reservation); !names.empty()) {
     const auto found = reservations_.find(names.front());
     if (found == reservations_.end() || names.size() > 1) {
-      into_.lose("jobs with an unknown reservation, or several, can use any reserved node", job.id,
-                 {Errs::Either, placed.tasks()});
-      made.constraints.push_back({.property = kSlurmReserved});
+      into_.add_loss("jobs with an unknown reservation, or several, can use any reserved node",
+                     job.id, {Errs::Either, placed.tasks()});
+      job_rules.constraints.push_back({.property = kSlurmReserved});
     } else if (!found->second.flexible && !found->second.nodes.empty()) {
-      made.constraints.push_back({.property = "reservation-" + found->first});
+      job_rules.constraints.push_back({.property = "reservation-" + found->first});
     } else {
       require_any({{{.property = "reservation-" + found->first}},
                    {{.property = kSlurmReserved, .negated = true}}},
-                  made);
+                  job_rules);
     }
-    made.tolerations.push_back({.key = kSlurmReserved});
+    job_rules.tolerations.push_back({.key = kSlurmReserved});
   }
-  add_sharing(placed, made);
-  return into_.add_rules(std::move(made));
+  add_sharing(placed, job_rules);
+  return into_.add_rules(std::move(job_rules));
 }
 
 }  // namespace meseta::planning

@@ -23,14 +23,14 @@ void read_slurm_priority(const SlurmSite& site, SlurmPolicy& to) {
   to.decay_half_life = config.span("PriorityDecayHalfLife").value_or(to.decay_half_life);
   to.calc_period = std::max(config.span("PriorityCalcPeriod").value_or(to.calc_period), minutes(1));
   if (config.has("BOOT_TIME")) {
-    const Duration booted = seconds(config.moment("BOOT_TIME") - site.period.first);
+    const Duration booted = seconds(config.timestamp("BOOT_TIME") - site.period.first);
     to.first_calc = (booted % to.calc_period + to.calc_period) % to.calc_period;
   }
   // The MAX_TRES flags affect only billing, and the log already has each job's billing. So they
   // cause no loss.
   for (const std::string& flag : slurm_items(config.text("PriorityFlags"))) {
     if (flag != "FAIR_TREE" && flag != "CALCULATE_RUNNING" && !flag.starts_with("MAX_TRES"))
-      site.lose("left out PriorityFlags=" + job_name_of(flag));
+      site.add_loss("left out PriorityFlags=" + job_name_of(flag));
   }
 }
 
@@ -64,7 +64,7 @@ void read_slurm_scheduler(const SlurmSite& site, SlurmPolicy& to) {
   // This flag has no effect, because a simulated backfill pass is never interrupted.
   unused.erase("bf_continue");
   for (const std::string& name : unused)
-    site.lose("left out SchedulerParameters=" + job_name_of(name));
+    site.add_loss("left out SchedulerParameters=" + job_name_of(name));
 }
 
 void note_other_slurm_settings(const SlurmSite& site) {
@@ -77,10 +77,10 @@ void note_other_slurm_settings(const SlurmSite& site) {
     const auto is = [&](const char* word) { return same_word(value, word); };
     if (std::ranges::none_of(
             std::array{"", "0", "0 sec", "0 min", "none", "off", "default", "flat"}, is))
-      site.lose("left out " + name);
+      site.add_loss("left out " + name);
   }
-  if (site.config.lists("SelectTypeParameters", "CR_LLN")) site.lose("left out CR_LLN");
-  site.lose(
+  if (site.config.lists("SelectTypeParameters", "CR_LLN")) site.add_loss("left out CR_LLN");
+  site.add_loss(
       "today's policy applies to the whole log, without the nice values of jobs and the limits of "
       "arrays");
 }
@@ -89,14 +89,14 @@ void read_slurm_partitions(const SlurmSite& site, SlurmPolicy& to) {
   for (const auto& [name, row] : site.listings.partitions) {
     std::string qos = job_name_of(row.text("QoS"));
     if (!qos.empty() && std::ranges::count(to.qos, qos, &SlurmQos::name) == 0) {
-      site.lose("left out the QOS of partitions that no source lists", name, Errs::Optimistic);
+      site.add_loss("left out the QOS of partitions that no source lists", name, Errs::Optimistic);
       qos.clear();
     }
     to.partitions.push_back(
         {job_name_of(name), row.count("PriorityTier", 1), row.count("PriorityJobFactor", 1), qos});
     for (const std::string key : {"LLN", "ExclusiveUser", "MaxCPUsPerNode", "MaxCPUsPerSocket"}) {
       if (row.has(key) && !row.lists(key, "NO") && !row.lists(key, "UNLIMITED"))
-        site.lose("left out " + key + " of partitions", name);
+        site.add_loss("left out " + key + " of partitions", name);
     }
   }
 }
@@ -104,35 +104,35 @@ void read_slurm_partitions(const SlurmSite& site, SlurmPolicy& to) {
 void read_slurm_reservations(const SlurmSite& site, SlurmPolicy& to) {
   const bool past = site.listings.reservations.has_value();
   if (!past)
-    site.lose("past reservations are unknown; add `sacctmgr show reservations`", "",
-              Errs::Optimistic);
+    site.add_loss("past reservations are unknown; add `sacctmgr show reservations`", "",
+                  Errs::Optimistic);
   const auto time_in_run = [&](std::int64_t moment) {
     return seconds(std::clamp<std::int64_t>(moment - site.period.first, 0, kTraceSecondsMax));
   };
   for (const SlurmListing& row :
-       past ? site.own(site.listings.reservations) : site.listings.present_reservations) {
+       past ? site.own_rows(site.listings.reservations) : site.listings.present_reservations) {
     const char* const column = past ? "NodeName" : "Nodes";
     const auto nodes = slurm_hosts(row.text(column));
     if (!nodes || !row.has(column))
       return row.fail(column, "hosts, as with format=Cluster,Name,Start,End,NodeName,Flags");
-    const SlurmPolicy::Reservation made{
+    const SlurmPolicy::Reservation reservation{
         .name = job_name_of(row.text(past ? "Name" : "ReservationName")),
-        .from = time_in_run(row.moment(past ? "TimeStart" : "StartTime")),
-        .to = time_in_run(row.moment(past ? "TimeEnd" : "EndTime")),
+        .from = time_in_run(row.timestamp(past ? "TimeStart" : "StartTime")),
+        .to = time_in_run(row.timestamp(past ? "TimeEnd" : "EndTime")),
         .nodes = *nodes};
-    if (made.to <= made.from || nodes->empty()) continue;
-    to.reservations.push_back(made);
-    site.lose("reservations take whole nodes, and are known from the start", made.name);
+    if (reservation.to <= reservation.from || nodes->empty()) continue;
+    to.reservations.push_back(reservation);
+    site.add_loss("reservations take whole nodes, and are known from the start", reservation.name);
     for (const std::string flag : {"FLEX", "ANY_NODES", "MAGNETIC", "TIME_FLOAT", "IGNORE_JOBS"}) {
       if (row.lists("Flags", flag))
-        site.lose("left out the flag " + flag + " of reservations", made.name);
+        site.add_loss("left out the flag " + flag + " of reservations", reservation.name);
     }
   }
 }
 
 }  // namespace
 
-std::vector<SlurmListing> SlurmSite::own(const SlurmListings::Table& table) const {
+std::vector<SlurmListing> SlurmSite::own_rows(const SlurmListings::Table& table) const {
   std::vector<SlurmListing> rows = table.value_or(std::vector<SlurmListing>());
   const std::string cluster = config.text("ClusterName");
   std::erase_if(rows, [&](const SlurmListing& row) {

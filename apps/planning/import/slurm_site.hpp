@@ -20,10 +20,10 @@ struct SlurmSite {
   ClusterSnapshot& into;
 
   // Returns the rows of `table`, without the rows that belong to another cluster.
-  [[nodiscard]] std::vector<SlurmListing> own(const SlurmListings::Table& table) const;
-  void lose(const std::string& what, const std::string& example = "",
-            Errs errs = Errs::Either) const {
-    into.lose(what, example, {errs});
+  [[nodiscard]] std::vector<SlurmListing> own_rows(const SlurmListings::Table& table) const;
+  void add_loss(const std::string& what, const std::string& example = "",
+                Errs errs = Errs::Either) const {
+    into.add_loss(what, example, {errs});
   }
 };
 

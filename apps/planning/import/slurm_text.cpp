@@ -26,7 +26,7 @@ class SlurmTable {
   bool find_headings() {
     constexpr int kTriedMax = 5;
     for (int tried = 0; tried < kTriedMax && next_line(); ++tried) {
-      bars_ = rows_.row().find('|') != std::string_view::npos;
+      pipe_separated_ = rows_.row().find('|') != std::string_view::npos;
       headings_ = split();
       if (has({"JOBID"}) || (has({"NODELIST", "HOSTNAMES"}) && headings_.size() > 1)) return true;
     }
@@ -37,15 +37,16 @@ class SlurmTable {
     do {
       if (snapshot_.error || !next_line()) return false;
       fields_ = split();
-    } while (fields_ == headings_ || skips_sums());
+    } while (fields_ == headings_ || skip_total_row());
     // If spaces separate the columns, an empty last column is invisible, and a reason with several
     // words looks like several columns.
-    if (!bars_ && fields_.size() + 1 == headings_.size()) fields_.emplace_back();
-    if (!bars_ && headings_.back().find("REASON") != std::string_view::npos) {
+    if (!pipe_separated_ && fields_.size() + 1 == headings_.size()) fields_.emplace_back();
+    if (!pipe_separated_ && headings_.back().find("REASON") != std::string_view::npos) {
       fields_.resize(std::min(fields_.size(), headings_.size()));
     }
     // A job's features can contain `|` too, so join the extra fields back into that column.
-    if (bars_ && fields_.size() > headings_.size() && has({"JOBID"}) && has({"FEATURES"})) {
+    if (pipe_separated_ && fields_.size() > headings_.size() && has({"JOBID"}) &&
+        has({"FEATURES"})) {
       const auto first = fields_.begin() + static_cast<std::ptrdiff_t>(column({"FEATURES"}));
       const auto last = first + (std::ssize(fields_) - std::ssize(headings_));
       if (!first->empty() && !last->empty()) {
@@ -85,9 +86,9 @@ class SlurmTable {
     snapshot_.fail("line " + std::to_string(rows_.number()) + ": " + message);
   }
 
-  bool skips_sums() {
+  bool skip_total_row() {
     if (fields_.empty() || !is_total_word(fields_.front())) return false;
-    snapshot_.remark("left out rows of totals", std::string(fields_.front()));
+    snapshot_.add_remark("left out rows of totals", std::string(fields_.front()));
     return true;
   }
 
@@ -102,8 +103,9 @@ class SlurmTable {
     std::vector<std::string_view> fields;
     const std::string_view row = rows_.row();
     for (std::size_t at = 0; at <= row.size();) {
-      const std::size_t end = std::min(row.find_first_of(bars_ ? "|" : " \t", at), row.size());
-      if (bars_ || end > at) fields.push_back(trimmed(row.substr(at, end - at)));
+      const std::size_t end =
+          std::min(row.find_first_of(pipe_separated_ ? "|" : " \t", at), row.size());
+      if (pipe_separated_ || end > at) fields.push_back(trimmed(row.substr(at, end - at)));
       at = end + 1;
     }
     return fields;
@@ -120,7 +122,7 @@ class SlurmTable {
 
   meseta::Rows rows_;
   ClusterSnapshot& snapshot_;
-  bool bars_ = false;  // True if `|` separates the columns, and false if whitespace does.
+  bool pipe_separated_ = false;  // True if `|` separates the columns, and false if whitespace does.
   std::vector<std::string_view> headings_;
   std::vector<std::string_view> fields_;
 };
@@ -132,7 +134,7 @@ std::optional<std::int64_t> allocated_cpus(std::string_view states) {
 SlurmNodes nodes_of_row(SlurmTable& table) {
   std::string partition = table.text({"PARTITION"});
   if (partition.ends_with('*')) partition.pop_back();  // A `*` marks the default partition.
-  SlurmNodes made{
+  SlurmNodes nodes{
       .names = table.value({"NODELIST", "HOSTNAMES"}, slurm_hosts, "hosts such as n[01-04,07]"),
       .state = table.text({"STATE"}),
       .cpus = table.value({"CPUS"}, slurm_count, "an integer"),
@@ -140,14 +142,14 @@ SlurmNodes nodes_of_row(SlurmTable& table) {
       .gres = table.text({"GRES"}),
       .partitions = slurm_items(partition),
       .features = slurm_items(table.text({"AVAIL_FEATURES", "AVAIL_FE", "FEATURES"}))};
-  made.threads = table.value({"THREADS"}, slurm_count, "an integer");
-  if (made.names.size() != 1) return made;
+  nodes.threads = table.value({"THREADS"}, slurm_count, "an integer");
+  if (nodes.names.size() != 1) return nodes;
   if (table.has({"CPUS(A/I/O/T)"}))
-    made.used_cpus = table.value({"CPUS(A/I/O/T)"}, allocated_cpus, "a text such as 2/6/0/8");
+    nodes.used_cpus = table.value({"CPUS(A/I/O/T)"}, allocated_cpus, "a text such as 2/6/0/8");
   if (table.has({"ALLOCMEM"}))
-    made.used_mem_milli = table.value({"ALLOCMEM"}, slurm_memory, "a size such as 64000");
-  made.used_gres = table.text({"GRES_USED"});
-  return made;
+    nodes.used_mem_milli = table.value({"ALLOCMEM"}, slurm_memory, "a size such as 64000");
+  nodes.used_gres = table.text({"GRES_USED"});
+  return nodes;
 }
 
 // Computes a job's total resources from a table without the column TRES_ALLOC, which only `squeue
@@ -158,8 +160,8 @@ SlurmResources sum_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
       std::clamp<std::int64_t>(table.value({"NODES"}, slurm_count, "an integer"), 1, kSlurmListMax);
   const std::int64_t mem = table.value({"MIN_MEMORY"}, slurm_memory, "a size such as 4G");
   sum.amounts = {.cpus = table.value({"CPUS"}, slurm_count, "an integer") * 1000,
-                 .mem = std::min(mem * sum.nodes, kSeenMilliMax)};
-  snapshot.lose(
+                 .mem = std::min(mem * sum.nodes, kSnapshotMilliMax)};
+  snapshot.add_loss(
       "`squeue -o` does not show --mem-per-cpu and --gpus, so jobs with these are too small; "
       "`squeue --json` does",
       "", {Errs::Optimistic, static_cast<std::uint64_t>(sum.nodes)});
@@ -233,8 +235,8 @@ bool SlurmCluster::read_text(std::string_view text) {
     if (!table.has({heading})) missing.emplace_back(heading);
   }
   if (!missing.empty() && tasks_ > before) {
-    into_.lose("the table of jobs lacks " + join_texts(missing, ", "), "",
-               {Errs::Optimistic, tasks_ - before});
+    into_.add_loss("the table of jobs lacks " + join_texts(missing, ", "), "",
+                   {Errs::Optimistic, tasks_ - before});
   }
   return true;
 }

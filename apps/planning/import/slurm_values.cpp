@@ -40,23 +40,23 @@ void add_generic(const SlurmDevice& device, bool in_sums, SlurmResources& to) {
   // of GPUs. A size such as `4G` is not a count, and is found at the end of `model`.
   const char last = device.model.size() < 2 ? ' ' : device.model.back();
   const bool is_count = device.name.find('/') == std::string::npos && device.name != "mps" &&
-                        device.name != "shard" && SeenAmounts().find(device.name) == nullptr &&
+                        device.name != "shard" && SnapshotAmounts().find(device.name) == nullptr &&
                         device.model.find("no_consume") == std::string::npos &&
                         std::string_view("KMGTP").find(last) == std::string_view::npos;
   if (!is_count || !device.model.empty()) to.other = device.name;
   if (!is_count || device.count == 0) return;
   std::int64_t& milli = to.amounts.others[device.name];
   milli = in_sums ? std::max(milli, device.count * 1000)
-                  : std::min(milli + device.count * 1000, kSeenMilliMax);
+                  : std::min(milli + device.count * 1000, kSnapshotMilliMax);
 }
 
 }  // namespace
 
 void SlurmResources::complete_gpus(const SlurmResources& each, std::int64_t times) {
   const std::int64_t factor = std::clamp<std::int64_t>(times, 1, kSlurmListMax);
-  if (amounts.gpus == 0) amounts.gpus = std::min(each.amounts.gpus * factor, kSeenMilliMax);
+  if (amounts.gpus == 0) amounts.gpus = std::min(each.amounts.gpus * factor, kSnapshotMilliMax);
   for (const auto& [name, milli] : each.amounts.others)
-    amounts.others.try_emplace(name, std::min(milli * factor, kSeenMilliMax));
+    amounts.others.try_emplace(name, std::min(milli * factor, kSnapshotMilliMax));
   if (gpu_models.empty()) gpu_models = each.gpu_models;
   if (other.empty()) other = each.other;
 }
@@ -91,7 +91,7 @@ std::optional<SlurmResources> slurm_resources(std::string_view text) {
     } else if (equals != std::string::npos && device.model.empty()) {
       all_gpus = device.count * 1000;
     } else {
-      found.amounts.gpus = std::min(found.amounts.gpus + device.count * 1000, kSeenMilliMax);
+      found.amounts.gpus = std::min(found.amounts.gpus + device.count * 1000, kSnapshotMilliMax);
       if (!device.model.empty()) found.gpu_models.push_back(device.model);
     }
   }

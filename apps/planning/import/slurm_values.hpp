@@ -16,7 +16,7 @@
 namespace meseta::planning {
 
 struct SlurmResources {
-  SeenAmounts amounts;
+  SnapshotAmounts amounts;
   std::int64_t nodes = 0;
   std::vector<std::string> gpu_models;
   // The name of a resource that is missing from `amounts`, or is there without its type. It is

@@ -33,7 +33,7 @@ struct NameForm {
   const char* kind;  // The prefix of anonymous names. It also replaces an empty name.
   // The characters that are allowed besides ASCII letters and digits, except at the start of a
   // name.
-  std::string_view signs = "_.-";
+  std::string_view punctuation = "_.-";
   std::size_t size_max = 63;
 };
 
@@ -68,19 +68,20 @@ bool is_plain_byte(char c) {
 
 // Returns `name` made valid for `form`. Each run of invalid bytes inside the name becomes one `-`.
 std::string valid_name(const std::string& name, const NameForm& form) {
-  std::string made;
+  std::string valid;
   bool gap = false;
   for (const char c : name) {
-    if (!is_plain_byte(c) && (made.empty() || form.signs.find(c) == std::string_view::npos)) {
-      gap = !made.empty();
+    if (!is_plain_byte(c) &&
+        (valid.empty() || form.punctuation.find(c) == std::string_view::npos)) {
+      gap = !valid.empty();
       continue;
     }
-    if (std::exchange(gap, false)) made += '-';
-    made += c;
+    if (std::exchange(gap, false)) valid += '-';
+    valid += c;
   }
-  made.resize(std::min(made.size(), form.size_max));
-  while (made.ends_with(' ')) made.pop_back();
-  return made.empty() ? form.kind : made;
+  valid.resize(std::min(valid.size(), form.size_max));
+  while (valid.ends_with(' ')) valid.pop_back();
+  return valid.empty() ? form.kind : valid;
 }
 
 std::string numbered_name(const NameForm& form, std::size_t index, std::size_t count) {
@@ -107,11 +108,11 @@ class SnapshotRenamer {
 
   void run() {
     for (const std::string& name : properties_in(snapshot_.rules)) properties_[name] = name;
-    const auto before = properties_.empty() ? std::vector<SeenAgent>() : snapshot_.agents;
+    const auto before = properties_.empty() ? std::vector<SnapshotAgent>() : snapshot_.agents;
     rename_agents();
     rename_frameworks();
     rename_roles();
-    if (snapshot_.system == SeenSystem::Slurm) rename_accounting();
+    if (snapshot_.system == SourceSystem::Slurm) rename_accounting();
     rename_domains();
     rename_attributes();
     rename_models();
@@ -130,15 +131,15 @@ class SnapshotRenamer {
   // `numbered` is true, the new names are anonymous.
   std::vector<std::string> unique_names(const std::vector<std::string>& names, const NameForm& form,
                                         bool numbered) {
-    std::vector<std::string> made(names.size());
+    std::vector<std::string> unique(names.size());
     if (numbered) {
       std::vector<std::size_t> order(names.size());
       std::iota(order.begin(), order.end(), 0);
       std::stable_sort(order.begin(), order.end(),
                        [&](auto a, auto b) { return names[a] < names[b]; });
       for (std::size_t i = 0; i < order.size(); ++i)
-        made[order[i]] = numbered_name(form, i, order.size());
-      return made;
+        unique[order[i]] = numbered_name(form, i, order.size());
+      return unique;
     }
     // The names in use, each with the last number that was appended to it to make a duplicate
     // unique.
@@ -146,49 +147,49 @@ class SnapshotRenamer {
     for (std::size_t i = 0; i < names.size(); ++i) {
       const bool valid = names[i] == valid_name(names[i], form) ||
                          (&form == &kValueForm && is_typed_value(names[i]));
-      if (valid && taken.emplace(names[i], 1).second) made[i] = names[i];
+      if (valid && taken.emplace(names[i], 1).second) unique[i] = names[i];
     }
     for (std::size_t i = 0; i < names.size(); ++i) {
-      if (!made[i].empty()) continue;
-      const std::string base = made[i] = valid_name(names[i], form);
-      while (!taken.emplace(made[i], 1).second) {
+      if (!unique[i].empty()) continue;
+      const std::string base = unique[i] = valid_name(names[i], form);
+      while (!taken.emplace(unique[i], 1).second) {
         const std::string number = "-" + std::to_string(++taken[base]);
-        made[i] = base.substr(0, form.size_max - number.size()) + number;
+        unique[i] = base.substr(0, form.size_max - number.size()) + number;
       }
       if (!names[i].empty() && &form != &kRulesForm)
-        snapshot_.remark("changed names that are invalid or not unique", names[i]);
+        snapshot_.add_remark("changed names that are invalid or not unique", names[i]);
     }
-    return made;
+    return unique;
   }
 
   // Sets the value of each key in `table` to the key's new name.
   void fill(Table& table, const NameForm& form, bool numbered) {
     std::vector<std::string> names;
     for (const auto& [name, unset] : table) names.push_back(name);
-    std::vector<std::string> made = unique_names(names, form, numbered);
+    std::vector<std::string> new_names = unique_names(names, form, numbered);
     std::size_t next = 0;
-    for (auto& [name, fresh] : table) fresh = std::move(made[next++]);
+    for (auto& [name, fresh] : table) fresh = std::move(new_names[next++]);
   }
 
   template <class Value, class Rename>
   static void rename_keys(std::map<std::string, Value>& map, const Rename& rename) {
-    std::map<std::string, Value> made;
-    for (auto& [key, value] : map) made.emplace(rename(key), std::move(value));
-    map = std::move(made);
+    std::map<std::string, Value> renamed;
+    for (auto& [key, value] : map) renamed.emplace(rename(key), std::move(value));
+    map = std::move(renamed);
   }
 
   void rename_agents() {
     std::vector<std::string> names;
-    for (const SeenAgent& agent : snapshot_.agents) names.push_back(agent.name);
+    for (const SnapshotAgent& agent : snapshot_.agents) names.push_back(agent.name);
     names = unique_names(names, kAgentForm, anonymous_);
     std::unordered_map<std::string, std::string> by_id;
     for (std::size_t i = 0; i < names.size(); ++i) {
-      SeenAgent& agent = snapshot_.agents[i];
+      SnapshotAgent& agent = snapshot_.agents[i];
       by_id[agent.id] = names[i];
       agent.id = agent.name = names[i];
     }
     for (auto& [key, framework] : snapshot_.frameworks) {
-      for (SeenTask& task : framework.tasks) {
+      for (SnapshotTask& task : framework.tasks) {
         if (!task.agent.empty()) task.agent = by_id[task.agent];
       }
     }
@@ -210,7 +211,7 @@ class SnapshotRenamer {
                       const std::vector<std::string*>& uses) {
     std::vector<Text*> of_jobs;
     for (auto& [key, framework] : snapshot_.frameworks) {
-      for (SeenTask& task : framework.tasks) {
+      for (SnapshotTask& task : framework.tasks) {
         if (task.past) of_jobs.push_back(&(task.past->accounting.*field));
       }
     }
@@ -258,7 +259,7 @@ class SnapshotRenamer {
     std::size_t next_task = 0;
     for (auto& [key, framework] : snapshot_.frameworks) {
       framework.name = names[next++];
-      for (SeenTask& task : framework.tasks) {
+      for (SnapshotTask& task : framework.tasks) {
         task.name = anonymous_ ? numbered_name(kTaskForm, next_task++, tasks)
                                : valid_name(task.name, kTaskForm);
       }
@@ -281,7 +282,7 @@ class SnapshotRenamer {
 
   template <class Rename>
   void each_role(const Rename& rename) {
-    for (SeenAgent& agent : snapshot_.agents) rename_keys(agent.reserved, rename);
+    for (SnapshotAgent& agent : snapshot_.agents) rename_keys(agent.reserved, rename);
     for (auto& [key, framework] : snapshot_.frameworks) framework.role = rename(framework.role);
     rename_keys(snapshot_.weights, rename);
     rename_keys(snapshot_.quotas, rename);
@@ -300,30 +301,30 @@ class SnapshotRenamer {
       return role;
     });
     fill(table, kRoleForm, anonymous_);
-    if (snapshot_.system == SeenSystem::Kubernetes) {
+    if (snapshot_.system == SourceSystem::Kubernetes) {
       // Keep `default`, which is the namespace of a new task without a role.
       table["default"] = "default";
       namespaces_ = table;
     }
     each_role([&](const std::string& role) {
       if (role == kEverybody) return role;
-      std::string made;
+      std::string new_role;
       for (const std::string& level : levels_of(role))
-        made += (made.empty() ? "" : "/") + table[level];
-      return made;
+        new_role += (new_role.empty() ? "" : "/") + table[level];
+      return new_role;
     });
   }
 
   void rename_domains() {
     Table table;
-    for (SeenAgent& agent : snapshot_.agents) {
+    for (SnapshotAgent& agent : snapshot_.agents) {
       std::string path;
       for (const std::string& level : agent.domain) path += (path.empty() ? "" : "/") + level;
       agent.domain = path.empty() ? std::vector<std::string>() : levels_of(path);
       for (const std::string& level : agent.domain) table[level];
     }
     fill(table, kDomainForm, anonymous_);
-    for (SeenAgent& agent : snapshot_.agents) {
+    for (SnapshotAgent& agent : snapshot_.agents) {
       for (std::string& level : agent.domain) level = table[level];
     }
   }
@@ -331,7 +332,7 @@ class SnapshotRenamer {
   void rename_attributes() {
     Table names;
     Table values;
-    for (SeenAgent& agent : snapshot_.agents) {
+    for (SnapshotAgent& agent : snapshot_.agents) {
       if (!agent.gpu_model.empty())
         agent.attributes.erase(std::string(AgentClasses::kModelAttribute));
       for (auto& [name, value] : agent.attributes) {
@@ -345,7 +346,7 @@ class SnapshotRenamer {
     }
     fill(names, kAttributeForm, anonymous_);
     fill(values, kValueForm, anonymous_);
-    for (SeenAgent& agent : snapshot_.agents) {
+    for (SnapshotAgent& agent : snapshot_.agents) {
       for (auto& [name, value] : agent.attributes) value = values[value];
       rename_keys(agent.attributes, [&](const std::string& name) { return names[name]; });
     }
@@ -355,9 +356,9 @@ class SnapshotRenamer {
   }
 
   [[nodiscard]] bool is_attribute(const std::string& property) const {
-    if (snapshot_.system == SeenSystem::Kubernetes || property == "hostname") return false;
+    if (snapshot_.system == SourceSystem::Kubernetes || property == "hostname") return false;
     const bool of_domain = property == "domain" || property == "region" || property == "zone";
-    return std::ranges::none_of(snapshot_.agents, [&](const SeenAgent& agent) {
+    return std::ranges::none_of(snapshot_.agents, [&](const SnapshotAgent& agent) {
       return of_domain ? !agent.domain.empty()
                        : !agent.gpu_model.empty() && property == AgentClasses::kModelAttribute;
     });
@@ -383,7 +384,7 @@ class SnapshotRenamer {
         condition.text = join_texts(values, ",");
       }
     };
-    for (SeenAgent& agent : snapshot_.agents) {
+    for (SnapshotAgent& agent : snapshot_.agents) {
       of_labels(agent.terms.labels);
       for (placement::Taint& taint : agent.terms.taints) {
         key(taint.key);
@@ -399,7 +400,7 @@ class SnapshotRenamer {
       }
     }
     for (placement::Budget& budget : snapshot_.budgets) of_tasks(budget);
-    if (snapshot_.system != SeenSystem::Kubernetes) return;
+    if (snapshot_.system != SourceSystem::Kubernetes) return;
     for (auto& [name, fresh] : properties_) key(fresh);
   }
 
@@ -412,9 +413,9 @@ class SnapshotRenamer {
       for (placement::HostPort& port : set.host_ports) {
         if (port.address.empty()) continue;
         const std::size_t next = addresses.size() + 1;
-        const std::string made =
+        const std::string address =
             "10.0." + std::to_string(next / 256) + "." + std::to_string(next % 256);
-        port.address = addresses.try_emplace(port.address, made).first->second;
+        port.address = addresses.try_emplace(port.address, address).first->second;
       }
     }
     Table keys;
@@ -431,7 +432,7 @@ class SnapshotRenamer {
           if (!is_standard_key(key)) key = keys[key];
         },
         [&](std::string& value) { value = values[value]; });
-    for (SeenAgent& agent : snapshot_.agents) {
+    for (SnapshotAgent& agent : snapshot_.agents) {
       std::erase_if(agent.terms.labels,
                     [](const auto& one) { return one.name == kReplacedLabels; });
       if (!agent.terms.labels.empty()) agent.terms.labels.push_back({kReplacedLabels, "*"});
@@ -461,20 +462,20 @@ class SnapshotRenamer {
 
   void rename_types() {
     Table table;
-    for (const SeenAgent& agent : snapshot_.agents) table[agent.instance_type];
+    for (const SnapshotAgent& agent : snapshot_.agents) table[agent.instance_type];
     table.erase("");
     fill(table, kTypeForm, anonymous_);
-    for (SeenAgent& agent : snapshot_.agents) agent.instance_type = table[agent.instance_type];
+    for (SnapshotAgent& agent : snapshot_.agents) agent.instance_type = table[agent.instance_type];
   }
 
   void rename_resources() {
     std::vector<std::map<std::string, std::int64_t>*> uses;
-    for (SeenAgent& agent : snapshot_.agents) {
+    for (SnapshotAgent& agent : snapshot_.agents) {
       uses.push_back(&agent.total.others);
       for (auto& [role, part] : agent.reserved) uses.push_back(&part.others);
     }
     for (auto& [key, framework] : snapshot_.frameworks) {
-      for (SeenTask& task : framework.tasks) {
+      for (SnapshotTask& task : framework.tasks) {
         if (!task.needs.others.empty()) uses.push_back(&task.needs.others);
       }
     }
@@ -483,7 +484,7 @@ class SnapshotRenamer {
     Table table;
     for (const auto* const amounts : uses) {
       for (const auto& [name, milli] : *amounts) {
-        if (SeenAmounts().find(name) == nullptr) table[name];
+        if (SnapshotAmounts().find(name) == nullptr) table[name];
       }
     }
     fill(table, kResourceForm, anonymous_);
@@ -496,9 +497,9 @@ class SnapshotRenamer {
 
   void rename_models() {
     std::vector<std::string*> uses;
-    for (SeenAgent& agent : snapshot_.agents) uses.push_back(&agent.gpu_model);
+    for (SnapshotAgent& agent : snapshot_.agents) uses.push_back(&agent.gpu_model);
     for (auto& [key, framework] : snapshot_.frameworks) {
-      for (SeenTask& task : framework.tasks) uses.push_back(&task.gpu_model);
+      for (SnapshotTask& task : framework.tasks) uses.push_back(&task.gpu_model);
     }
     std::erase_if(uses, [](const std::string* model) { return model->empty(); });
     Table table;

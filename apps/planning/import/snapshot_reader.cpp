@@ -15,10 +15,11 @@ Result<void> SnapshotReader::add(const std::string& content, const std::string& 
   if (text.empty()) return refuse(source + ": the file is empty; expected the state of a cluster");
   const auto past = history_.add(content, source);
   TRY(past);
-  if (*past != SeenSystem::Unknown) return added(*past, source);
+  if (*past != SourceSystem::Unknown) return check_added(*past, source);
   if (kubernetes::has_objects(text)) return add_kubernetes(TextStream(content), source);
   if (!text.starts_with('{') && !text.starts_with('[')) {
-    return added(slurm_.read_text(content) ? SeenSystem::Slurm : SeenSystem::Unknown, source);
+    return check_added(slurm_.read_text(content) ? SourceSystem::Slurm : SourceSystem::Unknown,
+                       source);
   }
   simdjson::dom::parser parser;
   Json document;
@@ -30,8 +31,10 @@ Result<void> SnapshotReader::add(const std::string& content, const std::string& 
 }
 
 Result<void> SnapshotReader::add(Json document, const std::string& source) {
-  if (add_master_page(document, services_, snapshot_)) return added(SeenSystem::Mesos, source);
-  return added(slurm_.read_json(document) ? SeenSystem::Slurm : SeenSystem::Unknown, source);
+  if (add_master_page(document, services_, snapshot_))
+    return check_added(SourceSystem::Mesos, source);
+  return check_added(slurm_.read_json(document) ? SourceSystem::Slurm : SourceSystem::Unknown,
+                     source);
 }
 
 void SnapshotReader::add_services(Json page, std::optional<std::vector<AbilityGroup>> groups) {
@@ -61,20 +64,20 @@ Result<void> SnapshotReader::add_path(const std::string& path) {
 }
 
 Result<void> SnapshotReader::add_kubernetes(TextStream text, const std::string& source) {
-  TRY(added(SeenSystem::Kubernetes, source));
+  TRY(check_added(SourceSystem::Kubernetes, source));
   return kubernetes_.read(text, source);
 }
 
-Result<void> SnapshotReader::added(SeenSystem system, const std::string& source) {
+Result<void> SnapshotReader::check_added(SourceSystem system, const std::string& source) {
   if (snapshot_.error) return refuse(source + ": " + snapshot_.error->message);
-  if (system == SeenSystem::Unknown) {
+  if (system == SourceSystem::Unknown) {
     return refuse(
         source +
         ": unknown content; expected /state or /roles of a master, the JSON or YAML of `kubectl "
         "get nodes,pods`, or the output of sinfo, squeue or sacct, as JSON or with its headings, "
         "or slurm.conf");
   }
-  if (snapshot_.system != SeenSystem::Unknown && snapshot_.system != system) {
+  if (snapshot_.system != SourceSystem::Unknown && snapshot_.system != system) {
     return refuse(source + ": the file is from " + system_name(system) + ", an earlier one from " +
                   system_name(snapshot_.system) + "; expected files of one cluster");
   }
@@ -84,7 +87,7 @@ Result<void> SnapshotReader::added(SeenSystem system, const std::string& source)
 
 ClusterSnapshot SnapshotReader::finish() {
   history_.empty() ? slurm_.finish() : history_.finish(slurm_, snapshot_);
-  if (snapshot_.system == SeenSystem::Kubernetes) kubernetes_.finish();
+  if (snapshot_.system == SourceSystem::Kubernetes) kubernetes_.finish();
   services_.finish(snapshot_);
   return std::move(snapshot_);
 }

@@ -37,7 +37,7 @@ class SnapshotReader {
 
  private:
   [[nodiscard]] Result<void> add_kubernetes(TextStream text, const std::string& source);
-  [[nodiscard]] Result<void> added(SeenSystem system, const std::string& source);
+  [[nodiscard]] Result<void> check_added(SourceSystem system, const std::string& source);
 
   ClusterSnapshot snapshot_;
   MasterServices services_;

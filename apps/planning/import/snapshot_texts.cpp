@@ -21,12 +21,12 @@ namespace meseta::planning {
 
 namespace {
 
-constexpr std::size_t kSeenClassesMax = 10'000;
+constexpr std::size_t kSnapshotClassesMax = 10'000;
 constexpr std::size_t kYamlColumns = 100;
 
 std::string milli_text(std::int64_t milli) { return to_string(Quantity{milli}); }
 
-void add_amount_entries(const SeenAmounts& amounts, const std::string& role,
+void add_amount_entries(const SnapshotAmounts& amounts, const std::string& role,
                         std::vector<std::string>& entries) {
   const auto add = [&](std::string_view name, std::int64_t milli) {
     if (milli == 0) return;
@@ -40,9 +40,9 @@ void add_amount_entries(const SeenAmounts& amounts, const std::string& role,
   for (const auto& [name, milli] : amounts.others) add(name, milli);
 }
 
-std::string agent_resources_text(const SeenAgent& agent) {
-  SeenAmounts open = agent.total;
-  for (const auto& [role, part] : agent.reserved) open = open.above(part);
+std::string agent_resources_text(const SnapshotAgent& agent) {
+  SnapshotAmounts open = agent.total;
+  for (const auto& [role, part] : agent.reserved) open = open.excess_over(part);
   std::vector<std::string> entries;
   add_amount_entries(open, "", entries);
   if (!agent.ports.empty()) entries.push_back("ports:" + agent.ports);
@@ -50,7 +50,7 @@ std::string agent_resources_text(const SeenAgent& agent) {
   return join_texts(entries, ";");
 }
 
-std::string agent_attributes_text(const SeenAgent& agent) {
+std::string agent_attributes_text(const SnapshotAgent& agent) {
   std::string text;
   for (const auto& [name, value] : agent.attributes) {
     text.append(text.empty() ? "" : ";").append(name).append(":") += value;
@@ -67,7 +67,7 @@ std::string agent_price_text(std::int64_t monthly) {
   return std::to_string(price / kWhole) + decimals + (hourly ? "/h" : "/month");
 }
 
-std::string class_fields_text(const SeenAgent& agent) {
+std::string class_fields_text(const SnapshotAgent& agent) {
   std::string text = "    resources: " + json_quoted(agent_resources_text(agent)) + "\n";
   if (!agent.gpu_model.empty()) text += "    devices: " + yaml_word(agent.gpu_model) + "\n";
   if (!agent.attributes.empty())
@@ -80,7 +80,7 @@ std::string class_fields_text(const SeenAgent& agent) {
 
 // Returns a descriptive name for the agent's class, such as `rack-1-32c-128g`, `96c-384g-8gpu` or
 // `eu-1a-m5-large`.
-std::string class_name_of(const SeenAgent& agent) {
+std::string class_name_of(const SnapshotAgent& agent) {
   constexpr std::size_t kPlaceBytesMax = 20;
   std::string name =
       agent.domain.empty() ? "" : agent.domain.back().substr(0, kPlaceBytesMax) + "-";
@@ -94,20 +94,20 @@ std::string class_name_of(const SeenAgent& agent) {
   return agent.total.gpus == 0 ? name : name + "-" + milli_text(agent.total.gpus) + "gpu";
 }
 
-struct SeenClass {
+struct SnapshotClass {
   std::string name;
   std::string fields;
-  std::vector<const SeenAgent*> agents;
+  std::vector<const SnapshotAgent*> agents;
 };
 
 // Groups the agents into classes, ordered by the position of each class's first agent.
-std::vector<SeenClass> classes_of(const std::vector<SeenAgent>& agents) {
-  std::vector<SeenClass> classes;
+std::vector<SnapshotClass> classes_of(const std::vector<SnapshotAgent>& agents) {
+  std::vector<SnapshotClass> classes;
   std::unordered_map<std::string, std::size_t> known;
   // A class name must differ from every agent's name. Agents that are later added to a class are
   // named after it, so their names must not collide with existing agents either.
   std::unordered_map<std::string, std::size_t> taken;
-  for (const SeenAgent& agent : agents) {
+  for (const SnapshotAgent& agent : agents) {
     std::string fields = class_fields_text(agent);
     const auto [found, fresh] = known.try_emplace(fields + agent.instance_type, classes.size());
     if (fresh) classes.push_back({.fields = std::move(fields)});
@@ -115,7 +115,7 @@ std::vector<SeenClass> classes_of(const std::vector<SeenAgent>& agents) {
     taken.emplace(agent.name, 1);
     taken.emplace(agent.name.substr(0, agent.name.rfind('-')), 1);
   }
-  for (SeenClass& one : classes) {
+  for (SnapshotClass& one : classes) {
     // This length leaves space for the suffix `-cordoned` and a number.
     constexpr std::size_t kCordonedBytesMax = 48;
     std::string base = class_name_of(*one.agents.front());
@@ -128,11 +128,11 @@ std::vector<SeenClass> classes_of(const std::vector<SeenAgent>& agents) {
   return classes;
 }
 
-std::string host_names_text(const SeenClass& agents) {
+std::string host_names_text(const SnapshotClass& agents) {
   std::string text = "    names: [";
   const std::size_t indent = text.size();
   std::size_t line = 0;
-  for (const SeenAgent* const agent : agents.agents) {
+  for (const SnapshotAgent* const agent : agents.agents) {
     const std::string name = yaml_word(agent->name);
     if (agent != agents.agents.front()) {
       const bool fits = text.size() - line + name.size() + 3 <= kYamlColumns;
@@ -148,8 +148,8 @@ void add_cluster_text(const ClusterSnapshot& snapshot, ScenarioText& to) {
   to.yaml +=
       "\n# Agents that differ only in their names are a class. `mem` and `disk` are "
       "in MB.\n# To add or remove agents: --set cluster.NAME.count=N\ncluster:\n";
-  for (const SeenClass& agents : classes_of(snapshot.agents)) {
-    const SeenAgent& first = *agents.agents.front();
+  for (const SnapshotClass& agents : classes_of(snapshot.agents)) {
+    const SnapshotAgent& first = *agents.agents.front();
     to.yaml += "  - name: " + yaml_word(agents.name) +
                "\n    count: " + std::to_string(first.offered ? 0 : agents.agents.size()) + "\n" +
                agents.fields + (first.offered ? "" : host_names_text(agents));
@@ -169,30 +169,31 @@ std::string quota_field(const char* field, const std::map<std::string, std::int6
                          : std::string(", ") + field + ": \"" + join_texts(entries, ";") + "\"";
 }
 
-std::string quota_priority_fields(const SeenQuota& quota) {
+std::string quota_priority_fields(const SnapshotQuota& quota) {
   std::string text = quota.lend ? ", lend: true" : "";
   if (quota.priority) text += ", priority: " + std::to_string(*quota.priority);
   if (quota.priority_max) text += ", priority_max: " + std::to_string(*quota.priority_max);
   return text;
 }
 
-bool any_seen_task(const ClusterSnapshot& snapshot, bool (*test)(const SeenTask&)) {
+bool any_snapshot_task(const ClusterSnapshot& snapshot, bool (*test)(const SnapshotTask&)) {
   return std::ranges::any_of(snapshot.frameworks, [&](const auto& one) {
     return std::ranges::any_of(one.second.tasks, test);
   });
 }
 
 bool has_task_priorities(const ClusterSnapshot& snapshot) {
-  return any_seen_task(snapshot, [](const SeenTask& task) { return task.priority.has_value(); });
+  return any_snapshot_task(snapshot,
+                           [](const SnapshotTask& task) { return task.priority.has_value(); });
 }
 
-bool has_further_resources(const SeenTask& task) {
+bool has_further_resources(const SnapshotTask& task) {
   return task.needs.mem % 1000 != 0 || task.needs.disk % 1000 != 0 || !task.needs.others.empty();
 }
 
 // Formats the resources that the task list's other columns cannot hold: fractions of a MiB, and
 // other scalars.
-std::string further_resources_text(const SeenAmounts& needs) {
+std::string further_resources_text(const SnapshotAmounts& needs) {
   std::vector<std::string> entries;
   add_amount_entries({.mem = needs.mem % 1000, .disk = needs.disk % 1000, .others = needs.others},
                      "", entries);
@@ -212,10 +213,10 @@ std::string loss_scope_fields(const LossScope& scope, const ClusterSnapshot& sna
   return text;
 }
 
-std::string seen_origin_text(const ClusterSnapshot& snapshot) {
+std::string origin_yaml(const ClusterSnapshot& snapshot) {
   std::string text = "imported_from: ";
   text +=
-      snapshot.system == SeenSystem::Mesos ? "mesos" : content_key(system_name(snapshot.system));
+      snapshot.system == SourceSystem::Mesos ? "mesos" : content_key(system_name(snapshot.system));
   text += snapshot.currency.empty() ? "\n" : "\ncurrency: " + yaml_word(snapshot.currency) + "\n";
   if (!snapshot.date.empty()) text += "imported_at: " + json_quoted(snapshot.date) + "\n";
   if (snapshot.most_allocated) text += "most_allocated: true\n";
@@ -234,9 +235,9 @@ std::string seen_origin_text(const ClusterSnapshot& snapshot) {
   return text;
 }
 
-std::string seen_policy_text(const ClusterSnapshot& snapshot) {
+std::string policy_yaml(const ClusterSnapshot& snapshot) {
   const bool preempts = snapshot.preemption.value_or(false);
-  const bool of_pods = snapshot.system == SeenSystem::Kubernetes;
+  const bool of_pods = snapshot.system == SourceSystem::Kubernetes;
   if (snapshot.weights.empty() && snapshot.quotas.empty() && !preempts && !of_pods) return "";
   std::string text = "\npolicy:\n";
   // Lower the minimum offer size, because a pod can use even the last small remainder of a node.
@@ -259,9 +260,9 @@ std::string seen_policy_text(const ClusterSnapshot& snapshot) {
   return text;
 }
 
-std::string seen_frameworks_text(const ClusterSnapshot& snapshot) {
+std::string frameworks_yaml(const ClusterSnapshot& snapshot) {
   std::set<std::string, std::less<>> reserving;
-  for (const SeenAgent& agent : snapshot.agents) {
+  for (const SnapshotAgent& agent : snapshot.agents) {
     for (const auto& [role, part] : agent.reserved) reserving.insert(role);
   }
   std::string text = "\nframeworks:\n";
@@ -270,11 +271,11 @@ std::string seen_frameworks_text(const ClusterSnapshot& snapshot) {
     text += "  - name: " + name + "\n    role: " + yaml_word(framework.role) + "\n";
     // Only frameworks with `offers: on_demand` use reservations, borrow and preempt. Kubernetes and
     // Slurm make no offers at all, so their frameworks are always on demand.
-    bool on_demand = snapshot.system != SeenSystem::Mesos || snapshot.preemption.value_or(false);
+    bool on_demand = snapshot.system != SourceSystem::Mesos || snapshot.preemption.value_or(false);
     for (std::string_view role = framework.role; !role.empty(); role = parent(role)) {
       on_demand = on_demand || reserving.contains(role);
     }
-    const bool queued = snapshot.replays && snapshot.system == SeenSystem::Slurm;
+    const bool queued = snapshot.replays && snapshot.system == SourceSystem::Slurm;
     if ((on_demand || snapshot.replays) && !queued) text += "    offers: on_demand\n";
     if (framework.rules != 0)
       text += "    rules: " + yaml_word(snapshot.rules[framework.rules].name) + "\n";
@@ -285,7 +286,7 @@ std::string seen_frameworks_text(const ClusterSnapshot& snapshot) {
 }
 
 // Formats the task list's columns from `duration` to `failed`.
-std::string past_fields(const SeenPast& past) {
+std::string past_fields(const PastRun& past) {
   std::string text;
   for (const auto time : {std::optional(past.duration), std::optional(past.submit), past.wait,
                           past.estimate, past.deadline}) {
@@ -296,7 +297,7 @@ std::string past_fields(const SeenPast& past) {
 
 // Formats the task list's columns `cards`, `card_milli` and `models`. A task uses an equal share of
 // each of its GPUs.
-std::string card_fields(const SeenTask& task) {
+std::string card_fields(const SnapshotTask& task) {
   const std::int64_t cards = (task.needs.gpus + 999) / 1000;
   if (cards == 0) return "0,,";
   return std::to_string(cards) + "," + std::to_string(task.needs.gpus / cards) + "," +
@@ -306,36 +307,36 @@ std::string card_fields(const SeenTask& task) {
 }  // namespace
 
 ScenarioText snapshot_scenario(const ClusterSnapshot& snapshot, const ScenarioHead& head) {
-  ScenarioText made;
-  for (const std::string& comment : head.comments) made.yaml += "# " + comment + "\n";
-  made.yaml += "name: " + yaml_word(head.name) + "\n";
-  made.yaml += snapshot.replays ? ""
-               : snapshot.system == SeenSystem::Slurm
-                   ? "duration: 1d  # Jobs run until their time limit.\n"
-                   : "duration: 10m  # The tasks do not end.\n";
-  made.yaml += seen_origin_text(snapshot);
-  add_cluster_text(snapshot, made);
-  made.yaml += seen_policy_text(snapshot);
+  ScenarioText scenario;
+  for (const std::string& comment : head.comments) scenario.yaml += "# " + comment + "\n";
+  scenario.yaml += "name: " + yaml_word(head.name) + "\n";
+  scenario.yaml += snapshot.replays ? ""
+                   : snapshot.system == SourceSystem::Slurm
+                       ? "duration: 1d  # Jobs run until their time limit.\n"
+                       : "duration: 10m  # The tasks do not end.\n";
+  scenario.yaml += origin_yaml(snapshot);
+  add_cluster_text(snapshot, scenario);
+  scenario.yaml += policy_yaml(snapshot);
   if (!snapshot.frameworks.empty()) {
-    made.yaml +=
+    scenario.yaml +=
         "\n# The tasks, each with the agent on which it runs. Those without one wait.\n"
         "traces:\n  - {name: tasks, format: tasks, jobs: " +
         yaml_word(head.task_file) +
         (has_task_priorities(snapshot) ? ", priorities: true}\n" : "}\n") +
-        seen_frameworks_text(snapshot);
+        frameworks_yaml(snapshot);
   }
-  if (snapshot.slurm) made.yaml += slurm_yaml(*snapshot.slurm);
-  made.yaml += budgets_yaml(snapshot.budgets);
-  made.yaml += rules_yaml(std::span(snapshot.rules).subspan(1));
-  if (made.classes > kSeenClassesMax || made.yaml.size() > kYamlBytesMax)
-    made.within_limits = false;
-  return made;
+  if (snapshot.slurm) scenario.yaml += slurm_yaml(*snapshot.slurm);
+  scenario.yaml += budgets_yaml(snapshot.budgets);
+  scenario.yaml += rules_yaml(std::span(snapshot.rules).subspan(1));
+  if (scenario.classes > kSnapshotClassesMax || scenario.yaml.size() > kYamlBytesMax)
+    scenario.within_limits = false;
+  return scenario;
 }
 
-std::vector<std::string> class_names_of(const std::vector<SeenAgent>& agents) {
+std::vector<std::string> class_names_of(const std::vector<SnapshotAgent>& agents) {
   std::vector<std::string> names(agents.size());
-  for (const SeenClass& one : classes_of(agents)) {
-    for (const SeenAgent* const agent : one.agents)
+  for (const SnapshotClass& one : classes_of(agents)) {
+    for (const SnapshotAgent* const agent : one.agents)
       names[static_cast<std::size_t>(agent - agents.data())] = one.name;
   }
   return names;
@@ -345,16 +346,17 @@ std::string snapshot_task_list(const ClusterSnapshot& snapshot) {
   if (snapshot.frameworks.empty()) return "";
   std::string text = "name,framework,agent,cpus,mem,disk,cards,card_milli,models,tasks,duration";
   if (snapshot.replays) text += ",submit,wait,estimate,deadline,failed";
-  const bool accounted = snapshot.replays && snapshot.system == SeenSystem::Slurm;
+  const bool accounted = snapshot.replays && snapshot.system == SourceSystem::Slurm;
   if (accounted) text += kAccountingColumns;
   const bool ranked = has_task_priorities(snapshot);
-  const bool ruled = any_seen_task(snapshot, [](const SeenTask& task) { return task.rules != 0; });
-  const bool further = any_seen_task(snapshot, has_further_resources);
+  const bool ruled =
+      any_snapshot_task(snapshot, [](const SnapshotTask& task) { return task.rules != 0; });
+  const bool further = any_snapshot_task(snapshot, has_further_resources);
   text.append(ranked ? ",priority" : "").append(ruled ? ",rules" : "") +=
       further ? ",resources\n" : "\n";
   const auto add = [&](std::string_view field) { (text += ',') += field; };
   for (const auto& [key, framework] : snapshot.frameworks) {
-    for (const SeenTask& task : framework.tasks) {
+    for (const SnapshotTask& task : framework.tasks) {
       text += task.name;
       add(framework.name);
       add(task.agent);
@@ -366,7 +368,7 @@ std::string snapshot_task_list(const ClusterSnapshot& snapshot) {
       add(task.past           ? past_fields(*task.past)
           : task.seconds_left ? std::to_string(*task.seconds_left)
                               : "");
-      if (accounted) add(accounting_fields(task.past.value_or(SeenPast()).accounting));
+      if (accounted) add(accounting_fields(task.past.value_or(PastRun()).accounting));
       if (ranked) add(task.priority ? std::to_string(*task.priority) : "");
       if (ruled) add(snapshot.rules[task.rules].name);
       if (further) add(has_further_resources(task) ? further_resources_text(task.needs) : "");

@@ -31,7 +31,7 @@ struct ScenarioText {
 [[nodiscard]] ScenarioText snapshot_scenario(const ClusterSnapshot& snapshot,
                                              const ScenarioHead& head);
 // Returns the name of each agent's class, in the order of `agents`.
-[[nodiscard]] std::vector<std::string> class_names_of(const std::vector<SeenAgent>& agents);
+[[nodiscard]] std::vector<std::string> class_names_of(const std::vector<SnapshotAgent>& agents);
 // Returns the task list as CSV, or an empty string if there are no tasks.
 [[nodiscard]] std::string snapshot_task_list(const ClusterSnapshot& snapshot);
 

@@ -93,7 +93,7 @@ void check_resource_taints(PodShape& pod, const Scenario& cluster) {
 
 }  // namespace
 
-void adapt_to_cluster(PodShape& pod, SeenAmounts& needs, const Scenario& cluster,
+void adapt_to_cluster(PodShape& pod, SnapshotAmounts& needs, const Scenario& cluster,
                       const Facts& facts) {
   if (cluster.imported_from != "kubernetes") use_own_properties(pod.rules, cluster);
   const auto names_maker = [](const AgentClass& agents) {
@@ -103,7 +103,7 @@ void adapt_to_cluster(PodShape& pod, SeenAmounts& needs, const Scenario& cluster
     std::erase_if(needs.others, [](const auto& one) { return is_gpu(one.first); });
   }
   if (cluster.imported_from == "kubernetes" && (needs.mem % 1000 != 0 || needs.disk % 1000 != 0)) {
-    pod.standing_losses.erase(kRoundedRequests);
+    pod.shared_losses.erase(kRoundedRequests);
     pod.losses[kFractionalRequests] = Errs::Pessimistic;
   }
   check_node_labels(pod, cluster);

@@ -7,7 +7,7 @@
 
 namespace meseta::planning::kubernetes {
 
-void adapt_to_cluster(PodShape& pod, SeenAmounts& needs, const Scenario& cluster,
+void adapt_to_cluster(PodShape& pod, SnapshotAmounts& needs, const Scenario& cluster,
                       const Facts& facts);
 
 }  // namespace meseta::planning::kubernetes

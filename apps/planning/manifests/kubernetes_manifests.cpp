@@ -116,14 +116,14 @@ void check_injection(Field pod, PodShape& shape, const Facts& facts) {
   }
 }
 
-DemandShape demand_of(SeenAmounts needs, const PodShape& pod) {
-  DemandShape made{.cards = static_cast<std::uint32_t>((needs.gpus + 999) / 1000),
-                   .priority = static_cast<Priority>(pod.priority.value_or(0))};
+DemandShape demand_of(SnapshotAmounts needs, const PodShape& pod) {
+  DemandShape demand{.cards = static_cast<std::uint32_t>((needs.gpus + 999) / 1000),
+                     .priority = static_cast<Priority>(pod.priority.value_or(0))};
   needs.others.insert(
       {{"cpus", needs.cpus}, {"mem", needs.mem}, {"disk", needs.disk}, {"gpus", needs.gpus}});
   for (const auto& [name, milli] : needs.others)
-    made.resources.add(Resource::of(ResourceName(name), Quantity{milli}));
-  return made;
+    demand.resources.add(Resource::of(ResourceName(name), Quantity{milli}));
+  return demand;
 }
 
 }  // namespace
@@ -154,26 +154,26 @@ void ManifestReader::add(Field object, std::string_view kind, const std::string&
     if (name.empty()) metadata["name"].refuse("metadata.name");
     if (!validate_role(space)) metadata["namespace"].refuse("a name such as shop");
     // If the same object appears again, the later definition replaces the earlier one.
-    std::size_t at = waiting_.size();
+    std::size_t at = deferred_.size();
     if (metadata["name"])
       at = positions_.try_emplace(std::string(kind) + "/" + space + "/" + name, at).first->second;
-    waiting_.resize(std::max(waiting_.size(), at + 1));
-    waiting_[at] = {source, std::string(kind), space, name, value_text(object.json())};
+    deferred_.resize(std::max(deferred_.size(), at + 1));
+    deferred_[at] = {source, std::string(kind), space, name, value_text(object.json())};
   } else if (kind == "Kustomization" && !spec) {
     object["kind"].refuse("the output of `kubectl kustomize`");
   } else if (!facts_.read(object, kind, space)) {
     ++skipped_[std::string(kind)];
     if (!is_without_pods(object, kind))
-      lose("left out the pods that an operator can start or change for the kind " +
-               std::string(kind),
-           Errs::Optimistic, 0);
+      add_loss("left out the pods that an operator can start or change for the kind " +
+                   std::string(kind),
+               Errs::Optimistic, 0);
   } else if (kind == "ResourceQuota") {
-    lose("left out the remaining capacity of the resource quotas in the manifests", Errs::Either,
-         0);
+    add_loss("left out the remaining capacity of the resource quotas in the manifests",
+             Errs::Either, 0);
   } else if (kind == "Namespace") {
     for (const Field label : metadata["labels"].members()) {
       if (facts_.find(kSelectedSpaceLabelFact, label.key()) == nullptr) continue;
-      lose("the affinities of running pods ignore new namespace labels", Errs::Either, 0);
+      add_loss("the affinities of running pods ignore new namespace labels", Errs::Either, 0);
     }
   }
 }
@@ -202,7 +202,7 @@ std::string ManifestReader::charge_quotas(const WantedWorkload& workload, PodSha
   }
   // If a workload in this namespace replaces existing pods, the quota's use is uncertain, because a
   // scenario does not record how much an old pod frees in a quota.
-  const auto blurs_use = [&](const Waiting& other) {
+  const auto blurs_use = [&](const Deferred& other) {
     return other.space == pod.space &&
            (other.kind == "DaemonSet" || old_pods_max(other.space, other.name) > 0);
   };
@@ -210,14 +210,14 @@ std::string ManifestReader::charge_quotas(const WantedWorkload& workload, PodSha
   std::string tightest;
   for (const auto& [name, quota] : quotas) {
     for (const auto& [key, amount] : quota.charge(pod)) {
-      if (quota.limits_role(key) || quota.room(key) / amount >= admitted) continue;
-      admitted = std::max<std::int64_t>(0, quota.room(key) / amount);
+      if (quota.limits_role(key) || quota.remaining(key) / amount >= admitted) continue;
+      admitted = std::max<std::int64_t>(0, quota.remaining(key) / amount);
       tightest = key;
     }
   }
   for (auto& [name, quota] : quotas) add_charges(quota.used, quota.charge(pod), admitted);
   if (admitted == pods) return "";
-  if (std::ranges::any_of(waiting_, blurs_use)) {
+  if (std::ranges::any_of(deferred_, blurs_use)) {
     pod.losses["a quota for " + tightest + " may be too small for the new pods"] = Errs::Optimistic;
     return "";
   }
@@ -228,7 +228,7 @@ std::string ManifestReader::charge_quotas(const WantedWorkload& workload, PodSha
          std::to_string(pods) + " pods";
 }
 
-void ManifestReader::add_workload(Field object, const Waiting& workload, Admission& admission) {
+void ManifestReader::add_workload(Field object, const Deferred& workload, Admission& admission) {
   const auto& [source, kind, space, name, json] = workload;
   const Field spec = kind == "CronJob" ? object["spec"]["jobTemplate"]["spec"] : object["spec"];
   const Field pod = kind == "Pod" ? object : spec["template"];
@@ -239,7 +239,7 @@ void ManifestReader::add_workload(Field object, const Waiting& workload, Admissi
   };
   auto count = static_cast<std::uint32_t>(wanted_pods(spec, kind));
   if (count > 0) count = std::max(count, scale(".min"));
-  WantedWorkload made{
+  WantedWorkload wanted{
       .kind = kind,
       .name = name,
       .role = space,
@@ -262,24 +262,25 @@ void ManifestReader::add_workload(Field object, const Waiting& workload, Admissi
         ["pods that share a single-node or single-pod volume may be placed on different nodes"] =
         Errs::Optimistic;
   }
-  made.refusal = admission.admit(shape);
-  if (made.refusal.empty()) made.refusal = charge_quotas(made, shape, admission.quotas(space));
+  wanted.refusal = admission.admit(shape);
+  if (wanted.refusal.empty())
+    wanted.refusal = charge_quotas(wanted, shape, admission.quotas(space));
   check_injection(pod, shape, facts_);
-  SeenAmounts needs = facts_.resolve(shape);
+  SnapshotAmounts needs = facts_.resolve(shape);
   if (needs.gpus % 1000 != 0 || needs.gpus / 1000 > Cards::kCountMax) {
     pod["spec"]["containers"].refuse("containers with whole GPUs, at most 1024");
   }
   adapt_to_cluster(shape, needs, cluster_, facts_);
-  shape.losses.merge(shape.standing_losses);
-  for (const auto& [what, errs] : shape.losses) lose(what, errs, count);
-  if (needs == SeenAmounts{}) without_requests_.push_back(name);
-  made.needs = demand_of(std::move(needs), shape);
-  made.rules = std::move(shape.rules);
-  if (kind == "Deployment") read_update_strategy(spec["strategy"], made);
-  into_.workloads.push_back(std::move(made));
+  shape.losses.merge(shape.shared_losses);
+  for (const auto& [what, errs] : shape.losses) add_loss(what, errs, count);
+  if (needs == SnapshotAmounts{}) without_requests_.push_back(name);
+  wanted.needs = demand_of(std::move(needs), shape);
+  wanted.rules = std::move(shape.rules);
+  if (kind == "Deployment") read_update_strategy(spec["strategy"], wanted);
+  into_.workloads.push_back(std::move(wanted));
 }
 
-void ManifestReader::lose(const std::string& what, Errs errs, std::uint64_t tasks) {
+void ManifestReader::add_loss(const std::string& what, Errs errs, std::uint64_t tasks) {
   auto loss = std::ranges::find(into_.losses, what, &ImportLoss::what);
   if (loss == into_.losses.end())
     loss = into_.losses.insert(loss, ImportLoss{.what = what, .error_direction = errs});
@@ -288,10 +289,10 @@ void ManifestReader::lose(const std::string& what, Errs errs, std::uint64_t task
 
 Result<void> ManifestReader::finish() {
   facts_.bind_claims();
-  for (const Waiting& workload : waiting_) facts_.learn({.space = workload.space});
+  for (const Deferred& workload : deferred_) facts_.infer_from_pod({.space = workload.space});
   Admission admission(facts_);
   simdjson::dom::parser parser;
-  for (const Waiting& workload : waiting_) {
+  for (const Deferred& workload : deferred_) {
     std::string error;
     Json object;
     if (const auto failure = parser.parse(workload.json).get(object);

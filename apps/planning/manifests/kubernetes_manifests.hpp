@@ -22,7 +22,7 @@ class ManifestReader {
  private:
   // A workload whose conversion is deferred until finish(), because the objects that it refers to
   // may come later.
-  struct Waiting {
+  struct Deferred {
     std::string source;
     std::string kind;
     std::string space;
@@ -31,21 +31,21 @@ class ManifestReader {
   };
 
   void add(Field object, std::string_view kind, const std::string& source);
-  void add_workload(Field object, const Waiting& workload, Admission& admission);
+  void add_workload(Field object, const Deferred& workload, Admission& admission);
   // Returns an upper bound on the number of existing pods that this workload replaces.
   [[nodiscard]] std::int64_t old_pods_max(const std::string& space, const std::string& name) const;
   // Charges the workload's pods to `quotas`. Returns the reason why a quota refuses the workload,
   // or an empty string.
   [[nodiscard]] std::string charge_quotas(const WantedWorkload& workload, PodShape& pod,
                                           Admission::Quotas& quotas) const;
-  void lose(const std::string& what, Errs errs, std::uint64_t tasks);
+  void add_loss(const std::string& what, Errs errs, std::uint64_t tasks);
 
   const Scenario& cluster_;
   std::string space_;
   Manifests& into_;
   Facts facts_;
-  std::vector<Waiting> waiting_;
-  // The index of each workload in `waiting_`, keyed by `kind/namespace/name`.
+  std::vector<Deferred> deferred_;
+  // The index of each workload in `deferred_`, keyed by `kind/namespace/name`.
   std::map<std::string, std::size_t> positions_;
   std::map<std::string, std::uint64_t> skipped_;  // The number of skipped objects of each kind.
   std::vector<std::string> without_requests_;

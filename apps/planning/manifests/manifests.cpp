@@ -22,24 +22,25 @@ Result<void> read_wanted_services(const ServicesFile& file, Manifests& into) {
     const std::string& name = spec.name;
     const services::TaskSpec& task = spec.task;
     const services::Terms& terms = spec.terms;
-    WantedWorkload made{
+    WantedWorkload workload{
         .kind = terms.job ? "job" : "service",
         .name = name,
         .role = task.role,
         .count = terms.at_once == 0 ? terms.instances : std::min(terms.at_once, terms.instances),
         .needs = services::shape_of(name, task, task.ports),
         .rules = services::rules_of(name, task)};
-    made.needs.resources.add(
+    workload.needs.resources.add(
         Resource::of(KnownName::Disk, Quantity{std::int64_t{task.data.megabytes} * 1000}));
-    made.needs.cards = static_cast<std::uint32_t>((made.needs.resources.gpus().milli + 999) / 1000);
-    made.rules.every_agent = terms.everywhere;
-    made.unavailable_max = terms.update.unavailable;
+    workload.needs.cards =
+        static_cast<std::uint32_t>((workload.needs.resources.gpus().milli + 999) / 1000);
+    workload.rules.every_agent = terms.everywhere;
+    workload.unavailable_max = terms.update.unavailable;
     if (terms.update.order == services::UpdateTerms::Order::StopFirst)
-      made.unavailable_max = std::max(terms.update.unavailable, terms.update.at_once);
+      workload.unavailable_max = std::max(terms.update.unavailable, terms.update.at_once);
     // An instance with data must stop before its replacement can use the data. So only a service
     // without data limits how many instances may be missing.
-    if (task.data.megabytes == 0) made.unavailable_percent = 0;
-    into.workloads.push_back(std::move(made));
+    if (task.data.megabytes == 0) workload.unavailable_percent = 0;
+    into.workloads.push_back(std::move(workload));
   }
   return {};
 }
@@ -86,10 +87,10 @@ bool has_only_comments(std::string_view text) {
 
 Result<Manifests> read_manifests(const std::vector<std::string>& paths, const Scenario& cluster,
                                  FileReader& files, const std::string& space) {
-  Manifests made;
-  kubernetes::ManifestReader objects(cluster, space, made);
+  Manifests manifests;
+  kubernetes::ManifestReader objects(cluster, space, manifests);
   for (const std::string& path : paths) {
-    const auto names = manifest_files(path, made);
+    const auto names = manifest_files(path, manifests);
     TRY(names);
     for (const std::string& name : *names) {
       const auto text = files.read(name == "-" ? "/dev/stdin" : name);
@@ -97,18 +98,19 @@ Result<Manifests> read_manifests(const std::vector<std::string>& paths, const Sc
       if (has_only_comments(*text)) continue;
       TRY(kubernetes::has_objects(*text)
               ? objects.read(*text, name)
-              : read_wanted_services({.name = name, .text = *text, .trusted = true}, made));
+              : read_wanted_services({.name = name, .text = *text, .trusted = true}, manifests));
     }
   }
   TRY(objects.finish());
-  if (!made.workloads.empty()) return made;
-  made.notes.insert(
-      made.notes.begin(),
+  if (!manifests.workloads.empty()) return manifests;
+  manifests.notes.insert(
+      manifests.notes.begin(),
       join_texts(paths, ", ") +
           ": there is no workload; expected a Deployment, StatefulSet, DaemonSet, ReplicaSet, Job, "
           "CronJob or Pod, or a services file.");
-  for (const ImportLoss& loss : made.losses) made.notes.push_back("Note: " + loss.what + ".");
-  return refuse(join_texts(made.notes, " "));
+  for (const ImportLoss& loss : manifests.losses)
+    manifests.notes.push_back("Note: " + loss.what + ".");
+  return refuse(join_texts(manifests.notes, " "));
 }
 
 }  // namespace meseta::planning

@@ -27,7 +27,7 @@ std::string plain_entry(std::string_view entry) {
   if (in_bytes && *number > 0 && *number < (has_unit && !value.ends_with('m') ? 1024 : 0x1p20))
     return std::string(entry);
   const double milli = std::ceil(*number * 1000 / (in_bytes ? 0x1p20 : 1) * (1 - 0x1p-51));
-  if (milli > static_cast<double>(kSeenMilliMax)) return std::string(entry);
+  if (milli > static_cast<double>(kSnapshotMilliMax)) return std::string(entry);
   return kubernetes::scenario_name(name) + ":" +
          (has_unit || in_bytes ? to_string(Quantity{static_cast<std::int64_t>(milli)})
                                : std::string(value));

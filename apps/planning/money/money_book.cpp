@@ -49,7 +49,7 @@ Money money_before_run(const Scenario& scenario) {
   return money;
 }
 
-MoneyBook::MoneyBook(const Scenario& scenario, const Census& census)
+CostLedger::CostLedger(const Scenario& scenario, const Census& census)
     : census_(census),
       money_(money_before_run(scenario)),
       end_(scenario.duration.value_or(Duration{INT64_MAX})) {
@@ -65,14 +65,14 @@ MoneyBook::MoneyBook(const Scenario& scenario, const Census& census)
   }
 }
 
-std::size_t MoneyBook::role_of(FrameworkId framework, const TaskInfo& task) const {
+std::size_t CostLedger::role_of(FrameworkId framework, const TaskInfo& task) const {
   if (const auto own = roles_.find(task.role.view()); own != roles_.end()) return own->second;
   const std::uint32_t* const index = census_.find(framework);
   CHECK(index != nullptr);
   return framework_roles_[*index];
 }
 
-void MoneyBook::settle(Host& host, Duration now) {
+void CostLedger::accrue(Host& host, Duration now) {
   if (now <= host.since) return;
   const Duration past = now - std::exchange(host.since, now);
   std::int64_t all = 0;
@@ -83,15 +83,15 @@ void MoneyBook::settle(Host& host, Duration now) {
   }
 }
 
-void MoneyBook::hold(std::uint32_t agent, FrameworkId framework, const TaskInfo& task, int sign,
-                     Duration now) {
+void CostLedger::record_use(std::uint32_t agent, FrameworkId framework, const TaskInfo& task,
+                            int sign, Duration now) {
   Host& host = hosts_[agent];
-  settle(host, std::min(now, end_));
+  accrue(host, std::min(now, end_));
   const std::size_t role = role_of(framework, task);
   auto holder = std::ranges::find(host.holders, role, &Holder::role);
   if (holder == host.holders.end()) holder = host.holders.insert(holder, Holder{.role = role});
   const Usage::Amounts amounts = Usage::amounts_of(*task.resources);
-  const Usage::Amounts& has = classes_[host.of_class].has;
+  const Usage::Amounts& has = classes_[host.of_class].capacity;
   holder->part = 0;
   for (std::size_t i = 0; i < Usage::kNames; ++i) {
     holder->held[i] += sign * amounts[i];
@@ -102,8 +102,8 @@ void MoneyBook::hold(std::uint32_t agent, FrameworkId framework, const TaskInfo&
   if (holder->held == Usage::Amounts{}) host.holders.erase(holder);
 }
 
-Money MoneyBook::close(Duration end) {
-  for (Host& host : hosts_) settle(host, end);
+Money CostLedger::close(Duration end) {
+  for (Host& host : hosts_) accrue(host, end);
   Money money = money_;
   money.idle = money.total = cost_of_time(money.monthly, end.ns);
   for (const Class& agents : classes_) {

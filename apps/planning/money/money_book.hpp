@@ -1,4 +1,4 @@
-// MoneyBook computes what the agents of a run cost, and divides that cost among the roles.
+// CostLedger computes what the agents of a run cost, and divides that cost among the roles.
 //
 // At each moment, a role pays for its dominant share of an agent: the largest fraction of the
 // agent's CPUs, memory or GPUs that the role's tasks hold. If the shares of all roles add up to
@@ -30,20 +30,20 @@ namespace meseta::planning {
 // The roles are sorted by name.
 [[nodiscard]] Money money_before_run(const Scenario& scenario);
 
-class MoneyBook {
+class CostLedger {
  public:
   // The scenario must have prices. `census` must outlive this object.
-  MoneyBook(const Scenario& scenario, const Census& census);
+  CostLedger(const Scenario& scenario, const Census& census);
 
   // Records that a task takes or releases resources on an agent. `sign` is 1 when the task is
   // launched, and -1 when it releases its resources. `now` is measured from the start of the run.
-  void hold(std::uint32_t agent, FrameworkId framework, const TaskInfo& task, int sign,
-            Duration now);
+  void record_use(std::uint32_t agent, FrameworkId framework, const TaskInfo& task, int sign,
+                  Duration now);
   [[nodiscard]] Money close(Duration end);
 
  private:
   struct Class {
-    Usage::Amounts has{};
+    Usage::Amounts capacity{};
     std::int64_t price = 0;
     // For each role, its share of this class's agents summed over time, in units of kPartsOfAgent
     // per agent multiplied by nanoseconds.
@@ -61,7 +61,7 @@ class MoneyBook {
   };
 
   [[nodiscard]] std::size_t role_of(FrameworkId framework, const TaskInfo& task) const;
-  void settle(Host& host, Duration now);
+  void accrue(Host& host, Duration now);
 
   const Census& census_;
   Money money_;

@@ -82,7 +82,7 @@ AgentFinder::AgentFinder(const Arrangement& cluster)
 
 void AgentFinder::add_rows() {
   std::vector<std::uint32_t> reserving = stale_.agents;
-  std::erase_if(reserving, [&](std::uint32_t agent) { return !cluster_.reserves(agent); });
+  std::erase_if(reserving, [&](std::uint32_t agent) { return !cluster_.has_reservations(agent); });
   add_row(std::string(kEverybody), stale_.agents);
   std::map<std::string, std::uint32_t> rows;
   for (const ClusterState::Tenant& tenant : state_.tenants) {
@@ -131,7 +131,7 @@ void AgentFinder::add_searches() {
     const placement::Rules& rules = state_.rules(shape.kind);
     Traits& traits = searches_.emplace_back().traits;
     traits.needs = FreeTree::amounts_of(shape.needs);
-    traits.wavers = !rules.affinity.empty() || !rules.spread.empty();
+    traits.may_unblock = !rules.affinity.empty() || !rules.spread.empty();
     double share = 0;
     for (std::size_t i = 0; i < sums.size(); ++i) {
       share = std::max(share, static_cast<double>(traits.needs[i]) / std::max(sums[i], 1.0));
@@ -147,38 +147,38 @@ void AgentFinder::add_searches() {
   for (std::uint32_t i = 0; i < sizes.size(); ++i) searches_[std::get<4>(sizes[i])].traits.rank = i;
 }
 
-void AgentFinder::touch(std::uint32_t agent) {
+void AgentFinder::mark_stale(std::uint32_t agent) {
   stale_.add(agent);
   for (Level& level : levels_) level.stale.add(agent);
 }
 
-void AgentFinder::focus(std::uint32_t shape) {
-  if (std::exchange(focused_, shape) == shape) return;
-  roomy_.assign(positions_.size() / kWordBits + 1, 0);
+void AgentFinder::track_shape(std::uint32_t shape) {
+  if (std::exchange(tracked_shape_, shape) == shape) return;
+  with_capacity_.assign(positions_.size() / kWordBits + 1, 0);
   stale_ = Stale(positions_.size());
 }
 
 void AgentFinder::note_open(std::uint32_t agent) {
   const std::size_t position = positions_[agent][0].index;
   open_[position / kWordBits] &= ~bit_of_position(position);
-  if (cluster_.open(agent)) open_[position / kWordBits] |= bit_of_position(position);
+  if (cluster_.is_open(agent)) open_[position / kWordBits] |= bit_of_position(position);
 }
 
 void AgentFinder::refresh() {
   stale_.take([&](std::uint32_t agent) {
     note_open(agent);
-    const bool full = !cluster_.open(agent) || cluster_.slots(agent) == 0U;
+    const bool full = !cluster_.is_open(agent) || cluster_.free_slots(agent) == 0U;
     for (const Position& position : positions_[agent]) {
       Row& row = rows_[position.row];
       const Resources free = cluster_.usable(agent, row.role);
       const bool closed = full || (position.used_up && free.reserved().empty());
       row.tree.set(position.index, closed ? FreeTree::kClosed : FreeTree::amounts_of(free));
     }
-    if (focused_ == kNowhere) return;
+    if (tracked_shape_ == kNowhere) return;
     const std::size_t position = positions_[agent][0].index;
-    roomy_[position / kWordBits] &= ~bit_of_position(position);
-    if (!full && cluster_.cut(focused_, agent))
-      roomy_[position / kWordBits] |= bit_of_position(position);
+    with_capacity_[position / kWordBits] &= ~bit_of_position(position);
+    if (!full && cluster_.resources_for(tracked_shape_, agent))
+      with_capacity_[position / kWordBits] |= bit_of_position(position);
   });
 }
 
@@ -194,8 +194,8 @@ AgentFinder::Level& AgentFinder::level_of(Priority priority) {
     constexpr FreeTree::Amounts kUnbounded{INT64_MAX, INT64_MAX, INT64_MAX, INT64_MAX, INT64_MAX};
     note_open(agent);
     const std::size_t position = positions_[agent][0].index;
-    level->unbounded[position] = cluster_.open(agent);
-    level->tree.set(position, cluster_.open(agent) ? kUnbounded : FreeTree::kClosed);
+    level->unbounded[position] = cluster_.is_open(agent);
+    level->tree.set(position, cluster_.is_open(agent) ? kUnbounded : FreeTree::kClosed);
   });
   return *level;
 }
@@ -231,25 +231,25 @@ AgentFinder::Bits& AgentFinder::suitable(std::uint32_t shape) {
 
 const AgentFinder::Places& AgentFinder::places(const std::string& per) {
   const auto [found, added] = places_.try_emplace(per);
-  Places& made = found->second;
-  if (!added) return made;
+  Places& grouping = found->second;
+  if (!added) return grouping;
   std::unordered_map<std::string_view, std::uint32_t> known;
-  made.of_agent.resize(positions_.size());
+  grouping.of_agent.resize(positions_.size());
   for (std::uint32_t agent = 0; agent < positions_.size(); ++agent) {
     const std::string* const value = cluster_.rule_index().property(agent, per);
     if (value == nullptr) continue;
-    const auto [place, first] = known.try_emplace(*value, made.count);
-    made.of_agent[agent] = place->second;
-    made.count += first ? 1 : 0;
-    made.single = made.single && first;
+    const auto [place, first] = known.try_emplace(*value, grouping.count);
+    grouping.of_agent[agent] = place->second;
+    grouping.count += first ? 1 : 0;
+    grouping.single = grouping.single && first;
   }
-  if (made.single || made.count > kSkippedPlacesMax) return made;
-  made.members.assign(made.count, Bits(positions_.size() / kWordBits + 1));
+  if (grouping.single || grouping.count > kSkippedPlacesMax) return grouping;
+  grouping.members.assign(grouping.count, Bits(positions_.size() / kWordBits + 1));
   for (std::size_t position = 0; position < positions_.size(); ++position) {
-    made.members[made.of_agent[agents()[position]]][position / kWordBits] |=
+    grouping.members[grouping.of_agent[agents()[position]]][position / kWordBits] |=
         bit_of_position(position);
   }
-  return made;
+  return grouping;
 }
 
 void AgentFinder::skip_place(Sweep& sweep, placement::RuleViolation violation,
@@ -273,7 +273,7 @@ void AgentFinder::skip_place(Sweep& sweep, placement::RuleViolation violation,
     sweep.left[word] &= open_[word] & ~members[word];
 }
 
-bool AgentFinder::victims_can_end(std::uint32_t shape, placement::RuleViolation violation) {
+bool AgentFinder::victims_can_resolve(std::uint32_t shape, placement::RuleViolation violation) {
   using enum placement::Rule;
   if (violation.rule != Spread && violation.rule != AntiAffinity) {
     return violation.rule > Volume && violation.rule != Affinity;
@@ -304,7 +304,7 @@ std::size_t AgentFinder::next_allowed(Sweep& sweep, std::size_t from, std::size_
     const bool suits = state_.suits(state_.shapes[sweep.shape], agent);
     const auto violation =
         suits ? cluster_.violation(sweep.shape, agent) : placement::RuleViolation{Constraint};
-    if (!violation || (sweep.preempting && victims_can_end(sweep.shape, *violation)))
+    if (!violation || (sweep.preempting && victims_can_resolve(sweep.shape, *violation)))
       return position;
     if (violation->rule >= Taint && violation->rule <= Volume) {
       lasting[position / kWordBits] &= ~bit_of_position(position);
@@ -320,7 +320,7 @@ std::uint32_t AgentFinder::find_reserved(std::uint32_t shape) {
   if (index == kNowhere) return kNowhere;
   const Row& row = rows_[index];
   std::size_t& next = searches_[shape].next[0];
-  if (traits(shape).wavers) next = 0;
+  if (traits(shape).may_unblock) next = 0;
   for (; (next = row.tree.first_with(traits(shape).needs, next)) < row.tree.size(); ++next) {
     if (cluster_.admits(shape, row.agents[next])) return row.agents[next];
   }
@@ -334,20 +334,21 @@ std::uint32_t AgentFinder::find(std::uint32_t shape) {
   search.refusal = {};
   if (const std::uint32_t agent = find_reserved(shape); agent != kNowhere) return agent;
   Sweep sweep{shape, rows_[0].tree, false};
-  if (shape == focused_) {
+  if (shape == tracked_shape_) {
     sweep.left = suitable(shape);
-    for (std::size_t word = 0; word < roomy_.size(); ++word) sweep.left[word] &= roomy_[word];
+    for (std::size_t word = 0; word < with_capacity_.size(); ++word)
+      sweep.left[word] &= with_capacity_[word];
   }
   std::size_t& next = search.next[1];
   for (const std::size_t end : {positions_.size(), next}) {
     for (; (next = next_allowed(sweep, next, end)) < end; ++next) {
-      const auto taken = cluster_.cut(shape, agents()[next]);
+      const auto taken = cluster_.resources_for(shape, agents()[next]);
       if (!taken) continue;
       // No reservations are involved here, so a quota that forbids this agent forbids all agents.
-      search.refusal = cluster_.forbids(shape, *taken);
+      search.refusal = cluster_.exceeded_limit(shape, *taken);
       return search.refusal.empty() ? agents()[next] : kNowhere;
     }
-    if (!search.traits.wavers) break;
+    if (!search.traits.may_unblock) break;
     next = 0;
   }
   return kNowhere;

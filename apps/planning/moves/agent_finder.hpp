@@ -48,19 +48,19 @@ class AgentFinder {
     bool difficult = false;
     // True if an agent that forbids the shape may allow it after other tasks have been placed,
     // because of an affinity or spread rule.
-    bool wavers = false;
+    bool may_unblock = false;
   };
 
   explicit AgentFinder(const Arrangement& cluster);
 
-  void touch(std::uint32_t agent);
+  void mark_stale(std::uint32_t agent);
   // Makes all searches start from the first agent again. Call it when agents may have more free
   // resources than before.
-  void start_over() { ++epoch_; }
+  void reset_searches() { ++epoch_; }
 
   // Starts tracking which agents have enough free resources for `shape`. This speeds up a shape
   // whose search often starts over. Only one shape is tracked at a time.
-  void focus(std::uint32_t shape);
+  void track_shape(std::uint32_t shape);
 
   [[nodiscard]] std::uint32_t find(std::uint32_t shape);
   // Returns the kind of quota that made the latest search for `shape` fail, or an empty string.
@@ -146,7 +146,7 @@ class AgentFinder {
   Bits& suitable(std::uint32_t shape);
   std::size_t next_allowed(Sweep& sweep, std::size_t from, std::size_t end);
   void skip_place(Sweep& sweep, placement::RuleViolation violation, std::uint32_t agent);
-  bool victims_can_end(std::uint32_t shape, placement::RuleViolation violation);
+  bool victims_can_resolve(std::uint32_t shape, placement::RuleViolation violation);
   std::uint32_t find_reserved(std::uint32_t shape);
 
   const Arrangement& cluster_;
@@ -164,9 +164,10 @@ class AgentFinder {
   std::map<std::pair<std::uint32_t, placement::RuleViolation>, Priority> lowest_selected_;
   std::map<FilterKey, Bits> filters_;
   std::map<std::string, Places> places_;
-  std::uint32_t focused_ = kNowhere;
-  Bits open_;   // The open agents, as of the latest refresh of any tree.
-  Bits roomy_;  // The agents that have enough free resources for the shape `focused_`.
+  std::uint32_t tracked_shape_ = kNowhere;
+  Bits open_;  // The open agents, as of the latest refresh of any tree.
+  Bits
+      with_capacity_;  // The agents that have enough free resources for the shape `tracked_shape_`.
   std::uint64_t epoch_ = 0;
 };
 

@@ -64,19 +64,19 @@ Arrangement::Arrangement(const ClusterState& state)
     : state_(state),
       has_rules_(state.has_rules()),
       rule_index_(rule_index_of(layout_of_state(state))),
-      books_(state),
+      quota_ledger_(state),
       max_offer_(unwrap(parse_max_offer(state.scenario.policy.max_offer))),
       totals_(state.scenario.cluster.size()),
       budgets_(rule_index_.layout().kinds.size()),
       all_budgets_(plan_budgets(state, rule_index_)) {
   for (const PlanBudget& budget : all_budgets_) {
     for (const std::uint32_t kind : budget.kinds) {
-      budgets_[kind].push_back(static_cast<std::uint32_t>(left_.size()));
+      budgets_[kind].push_back(static_cast<std::uint32_t>(evictions_left_.size()));
     }
-    left_.push_back(budget.away_max + budget.surge);
+    evictions_left_.push_back(budget.away_max + budget.surge);
     has_at_least_ = has_at_least_ || budget.is_at_least;
   }
-  if (has_rules_) everywhere_ = shapes_for_every_agent(state);
+  if (has_rules_) every_agent_shapes_ = shapes_for_every_agent(state);
   add_agents();
   add_tasks();
   finder_ = std::make_unique<AgentFinder>(*this);
@@ -99,8 +99,8 @@ void Arrangement::add_agents() {
                        .tasks_max = state_.scenario.cluster[host.of_class].terms.tasks_max,
                        .open = host.up && host.offered,
                        .counted = host.up,
-                       .reserves = !total.simple() && !total.reserved().empty()});
-    if (!open(agent))
+                       .has_reservations = !total.simple() && !total.reserved().empty()});
+    if (!is_open(agent))
       rule_index_.set_standing(agent, host.up ? Standing::Cordoned : Standing::Gone);
   }
 }
@@ -120,7 +120,7 @@ void Arrangement::add_tasks() {
   }
 }
 
-std::uint32_t Arrangement::at_least_of(std::uint32_t task) const {
+std::uint32_t Arrangement::at_least_budget(std::uint32_t task) const {
   if (!has_at_least_) return kNowhere;
   for (const std::uint32_t budget : budgets_of(task)) {
     if (all_budgets_[budget].is_at_least) return budget;
@@ -129,10 +129,10 @@ std::uint32_t Arrangement::at_least_of(std::uint32_t task) const {
 }
 
 Resources Arrangement::usable(std::uint32_t agent, const std::string& role) const {
-  return agents_[agent].reserves ? usable_by(free(agent), role) : free(agent);
+  return agents_[agent].has_reservations ? usable_by(free(agent), role) : free(agent);
 }
 
-std::optional<std::uint32_t> Arrangement::slots(std::uint32_t agent) const {
+std::optional<std::uint32_t> Arrangement::free_slots(std::uint32_t agent) const {
   const std::optional<std::uint32_t>& most = agents_[agent].tasks_max;
   if (!most) return std::nullopt;
   return *most - std::min(*most, static_cast<std::uint32_t>(tasks_on(agent).size()));
@@ -143,35 +143,36 @@ std::optional<placement::RuleViolation> Arrangement::violation(std::uint32_t sha
   return has_rules_ ? rule_index_.violation(state_.shapes[shape].kind, agent) : std::nullopt;
 }
 
-std::optional<Resources> Arrangement::cut(std::uint32_t shape, std::uint32_t agent) const {
+std::optional<Resources> Arrangement::resources_for(std::uint32_t shape,
+                                                    std::uint32_t agent) const {
   const ClusterState::Shape& wanted = state_.shapes[shape];
   const DemandShape& needs = wanted.needs;
-  if (agents_[agent].reserves) {
+  if (agents_[agent].has_reservations) {
     return copy_of(needs, usable(agent, state_.tenants[wanted.tenant].role), 0);
   }
   if (needs.ports > 0 || needs.resources.gpus() > Quantity{}) return copy_of(needs, free(agent), 0);
   return free(agent).contains(needs.resources) ? std::optional(needs.resources) : std::nullopt;
 }
 
-std::string_view Arrangement::forbids(std::uint32_t shape, const Resources& taken) const {
-  if (!books_.any() && state_.scenario.policy.max_offer.empty()) return {};
+std::string_view Arrangement::exceeded_limit(std::uint32_t shape, const Resources& taken) const {
+  if (!quota_ledger_.any() && state_.scenario.policy.max_offer.empty()) return {};
   const Quantities amounts = taken.ordinary();
   if (max_offer_.cap(amounts) != amounts) return "max-offer";
-  const QuotaBooks::Allowance allowed = books_.allowance(state_.shapes[shape].tenant);
+  const QuotaBooks::Allowance allowed = quota_ledger_.allowance(state_.shapes[shape].tenant);
   if (allowed.by_limit.cap(amounts) != amounts) return "quota-limit";
   if (allowed.by_guarantees.cap(amounts) != amounts) return "quota-guarantee";
   return {};
 }
 
-std::optional<Resources> Arrangement::grant(std::uint32_t shape, std::uint32_t agent) const {
-  if (!open(agent) || !state_.suits(state_.shapes[shape], agent)) return std::nullopt;
-  std::optional<Resources> taken = cut(shape, agent);
-  if (taken && (violation(shape, agent) || !forbids(shape, *taken).empty())) taken.reset();
+std::optional<Resources> Arrangement::try_admit(std::uint32_t shape, std::uint32_t agent) const {
+  if (!is_open(agent) || !state_.suits(state_.shapes[shape], agent)) return std::nullopt;
+  std::optional<Resources> taken = resources_for(shape, agent);
+  if (taken && (violation(shape, agent) || !exceeded_limit(shape, *taken).empty())) taken.reset();
   return taken;
 }
 
 bool Arrangement::admits(std::uint32_t shape, std::uint32_t agent) const {
-  return grant(shape, agent).has_value();
+  return try_admit(shape, agent).has_value();
 }
 
 std::uint32_t Arrangement::find(std::uint32_t shape) { return finder_->find(shape); }
@@ -189,45 +190,45 @@ std::uint32_t Arrangement::held_shape_of(std::uint32_t task) const {
 }
 
 std::uint32_t Arrangement::new_task(std::uint32_t shape, std::uint32_t home) {
-  journal_.push_back({.kind = Change::Kind::Made});
+  journal_.push_back({.kind = Change::Kind::Created});
   tasks_.push_back({.shape = shape, .home = home});
   held_.emplace_back();
   return static_cast<std::uint32_t>(tasks_.size() - 1);
 }
 
 bool Arrangement::put(std::uint32_t task, std::uint32_t agent) {
-  std::optional<Resources> taken = grant(shape_of(task), agent);
+  std::optional<Resources> taken = try_admit(shape_of(task), agent);
   if (!taken) return false;
-  hold(task, agent, *std::move(taken));
+  assign(task, agent, *std::move(taken));
   return true;
 }
 
 void Arrangement::put_admitted(std::uint32_t task, std::uint32_t agent) {
-  std::optional<Resources> taken = cut(shape_of(task), agent);
+  std::optional<Resources> taken = resources_for(shape_of(task), agent);
   CHECK(taken.has_value());
-  hold(task, agent, *std::move(taken));
+  assign(task, agent, *std::move(taken));
 }
 
-void Arrangement::hold(std::uint32_t task, std::uint32_t agent, Resources taken) {
+void Arrangement::assign(std::uint32_t task, std::uint32_t agent, Resources taken) {
   CHECK(agent_of(task) == kNowhere);
   if (held_[task] != taken) {
     journal_.push_back({.kind = Change::Kind::Held, .task = task});
     saved_.push_back(std::exchange(held_[task], std::move(taken)));
   }
-  enter(task, agent);
+  attach(task, agent);
   change_free(agent, free(agent) - held_[task]);
 }
 
-void Arrangement::evict(std::uint32_t task) { leave(task, agent_of(task)); }
+void Arrangement::evict(std::uint32_t task) { detach(task, agent_of(task)); }
 
 void Arrangement::put_back(std::uint32_t task) {
   const std::uint32_t agent = origin_of(task);
   CHECK(agent != kNowhere);
-  enter(task, agent);
+  attach(task, agent);
   update_free(agent, task);
 }
 
-void Arrangement::enter(std::uint32_t task, std::uint32_t agent) {
+void Arrangement::attach(std::uint32_t task, std::uint32_t agent) {
   journal_.push_back(
       {.kind = Change::Kind::Moved, .agent = agent, .task = task, .before = tasks_[task]});
   set_task(task, {.shape = shape_of(task),
@@ -235,7 +236,7 @@ void Arrangement::enter(std::uint32_t task, std::uint32_t agent) {
                   .position = static_cast<std::uint32_t>(tasks_on(agent).size())});
 }
 
-void Arrangement::leave(std::uint32_t task, std::uint32_t origin) {
+void Arrangement::detach(std::uint32_t task, std::uint32_t origin) {
   const std::uint32_t agent = agent_of(task);
   CHECK(agent != kNowhere);
   journal_.push_back(
@@ -258,24 +259,26 @@ void Arrangement::set_task(std::uint32_t task, const Task& now) {
   tasks_[task] = now;
 
   const ClusterState::Shape& shape = state_.shapes[now.shape];
-  if (books_.any()) books_.count_task(shape.tenant, held_[task], enters);
+  if (quota_ledger_.any()) quota_ledger_.count_task(shape.tenant, held_[task], enters);
   if (watcher_ != nullptr) watcher_->task_counted(now.shape, placed.agent, enters ? 1 : -1);
-  finder_->touch(placed.agent);
-  if (!enters) finder_->start_over();
+  finder_->mark_stale(placed.agent);
+  if (!enters) finder_->reset_searches();
   if (!has_rules_) return;
   enters ? rule_index_.add(shape.kind, placed.agent) : rule_index_.remove(shape.kind, placed.agent);
   // Update the budgets only for evictions and their reversal, which change the origin. The
   // exception is a task with `every_agent`: it has no origin when it ends with its agent, but
   // `at_least` counts it.
-  if (old.origin == now.origin && (at_least_of(task) == kNowhere || !rules_of(task).every_agent))
+  if (old.origin == now.origin &&
+      (at_least_budget(task) == kNowhere || !rules_of(task).every_agent))
     return;
-  for (const std::uint32_t budget : budgets_[shape.kind]) left_[budget] += enters ? 1 : -1;
+  for (const std::uint32_t budget : budgets_[shape.kind])
+    evictions_left_[budget] += enters ? 1 : -1;
 }
 
 // Updates the agent's free resources after `task` has entered or left. On an overcommitted agent
 // they are recomputed, because a task that leaves can free less than it held.
 void Arrangement::update_free(std::uint32_t agent, std::uint32_t task) {
-  if (!open(agent)) return;
+  if (!is_open(agent)) return;
   const ClusterState::Host& host = state_.agents[agent];
   if (!host.overcommitted) {
     const bool there = agent_of(task) == agent;
@@ -296,33 +299,34 @@ void Arrangement::change_free(std::uint32_t agent, Resources free) {
 }
 
 void Arrangement::set_free(std::uint32_t agent, Resources free) {
-  if (books_.any() && open(agent)) {
-    books_.count_free(agents_[agent].free, false);
-    books_.count_free(free, true);
+  if (quota_ledger_.any() && is_open(agent)) {
+    quota_ledger_.count_free(agents_[agent].free, false);
+    quota_ledger_.count_free(free, true);
   }
   agents_[agent].free = std::move(free);
 }
 
 void Arrangement::change_status(std::uint32_t agent, Status status) {
-  journal_.push_back({.kind = Change::Kind::Status,
-                      .status = {rule_index_.standing(agent), open(agent), agents_[agent].counted},
-                      .agent = agent});
+  journal_.push_back(
+      {.kind = Change::Kind::Status,
+       .status = {rule_index_.standing(agent), is_open(agent), agents_[agent].counted},
+       .agent = agent});
   set_status(agent, status);
 }
 
 void Arrangement::set_status(std::uint32_t agent, Status status) {
   Agent& one = agents_[agent];
-  if (books_.any()) {
-    if (one.open != status.open) books_.count_free(one.free, status.open);
-    if (one.counted != status.counted) books_.count_reservations(agent, status.counted);
+  if (quota_ledger_.any()) {
+    if (one.open != status.open) quota_ledger_.count_free(one.free, status.open);
+    if (one.counted != status.counted) quota_ledger_.count_reservations(agent, status.counted);
   }
   one.open = status.open;
   one.counted = status.counted;
   if (rule_index_.standing(agent) != status.standing)
     rule_index_.set_standing(agent, status.standing);
   if (watcher_ != nullptr) watcher_->agent_changed(agent);
-  finder_->touch(agent);
-  finder_->start_over();
+  finder_->mark_stale(agent);
+  finder_->reset_searches();
 }
 
 void Arrangement::cordon(std::uint32_t agent) {
@@ -337,22 +341,22 @@ void Arrangement::clear(std::uint32_t agent) {
   }
   while (!tasks_on(agent).empty()) {
     const std::uint32_t task = tasks_on(agent).back();
-    leave(task, has_rules_ && rules_of(task).every_agent ? kNowhere : agent);
+    detach(task, has_rules_ && rules_of(task).every_agent ? kNowhere : agent);
   }
 }
 
 void Arrangement::remove(std::uint32_t agent) {
   clear(agent);
-  if (!gone(agent)) change_status(agent, {Standing::Gone});
+  if (!is_gone(agent)) change_status(agent, {Standing::Gone});
 }
 
 bool Arrangement::add(std::uint32_t agent) {
-  CHECK(gone(agent));
+  CHECK(is_gone(agent));
   const ClusterState::Host& host = state_.agents[agent];
   change_free(agent, totals_[host.of_class]);
   change_status(agent, {Standing::Open, host.offered, true});
   bool whole = true;
-  for (const std::uint32_t shape : everywhere_) {
+  for (const std::uint32_t shape : every_agent_shapes_) {
     const ClusterState::Shape& wanted = state_.shapes[shape];
     if (!state_.suits(wanted, agent) || rule_index_.static_violation(wanted.kind, agent)) continue;
     whole = put(new_task(shape, agent), agent) && whole;
@@ -364,7 +368,7 @@ void Arrangement::roll_back(Mark mark) {
   for (; journal_.size() > mark; journal_.pop_back()) {
     const Change& change = journal_.back();
     switch (change.kind) {
-      case Change::Kind::Made:
+      case Change::Kind::Created:
         tasks_.pop_back();
         held_.pop_back();
         break;

@@ -49,23 +49,25 @@ class Arrangement {
   [[nodiscard]] bool has_rules() const { return has_rules_; }
   // Returns the index of placement rules. Tasks are counted in it only if has_rules() is true.
   [[nodiscard]] const placement::RuleIndex& rule_index() const { return rule_index_; }
-  [[nodiscard]] const QuotaBooks& books() const { return books_; }
+  [[nodiscard]] const QuotaBooks& quota_ledger() const { return quota_ledger_; }
   [[nodiscard]] const Limits& max_offer() const { return max_offer_; }
   [[nodiscard]] AgentFinder& finder() { return *finder_; }
   void set_watcher(Watcher* watcher) { watcher_ = watcher; }
 
-  [[nodiscard]] bool gone(std::uint32_t agent) const {
+  [[nodiscard]] bool is_gone(std::uint32_t agent) const {
     return rule_index_.standing(agent) == placement::Standing::Gone;
   }
   // Returns true if the agent takes new tasks. An agent that is cordoned in the scenario counts as
   // open, but admits only tasks that tolerate the cordon.
-  [[nodiscard]] bool open(std::uint32_t agent) const { return agents_[agent].open; }
+  [[nodiscard]] bool is_open(std::uint32_t agent) const { return agents_[agent].open; }
   // free() and usable() are valid only for open agents.
   [[nodiscard]] const Resources& free(std::uint32_t agent) const { return agents_[agent].free; }
   [[nodiscard]] Resources usable(std::uint32_t agent, const std::string& role) const;
-  [[nodiscard]] bool reserves(std::uint32_t agent) const { return agents_[agent].reserves; }
+  [[nodiscard]] bool has_reservations(std::uint32_t agent) const {
+    return agents_[agent].has_reservations;
+  }
   // Returns how many more tasks the agent's `tasks_max` allows, or nullopt if there is no limit.
-  [[nodiscard]] std::optional<std::uint32_t> slots(std::uint32_t agent) const;
+  [[nodiscard]] std::optional<std::uint32_t> free_slots(std::uint32_t agent) const;
   // Returns the tasks on the agent. Any change to the arrangement can invalidate the span.
   [[nodiscard]] std::span<const std::uint32_t> tasks_on(std::uint32_t agent) const {
     return agents_[agent].tasks;
@@ -92,23 +94,28 @@ class Arrangement {
   }
   // Returns how many more tasks the budget allows to be evicted. Each evicted task counts against
   // the budget until it has a new agent.
-  [[nodiscard]] std::int64_t budget_left(std::uint32_t budget) const { return left_[budget]; }
+  [[nodiscard]] std::int64_t budget_left(std::uint32_t budget) const {
+    return evictions_left_[budget];
+  }
   // Returns the index of the budget that comes from the `at_least` of the task's service, or
   // kNowhere if there is none.
-  [[nodiscard]] std::uint32_t at_least_of(std::uint32_t task) const;
+  [[nodiscard]] std::uint32_t at_least_budget(std::uint32_t task) const;
   // Returns true if any budget comes from a service's `at_least`.
   [[nodiscard]] bool has_at_least() const { return has_at_least_; }
   // Returns one shape for each kind of task that has `every_agent`.
-  [[nodiscard]] std::span<const std::uint32_t> every_agent_shapes() const { return everywhere_; }
+  [[nodiscard]] std::span<const std::uint32_t> every_agent_shapes() const {
+    return every_agent_shapes_;
+  }
 
   [[nodiscard]] std::optional<placement::RuleViolation> violation(std::uint32_t shape,
                                                                   std::uint32_t agent) const;
   // Returns the free resources that a task of this shape would take on the agent, or nullopt if it
   // does not fit. Ignores rules and quotas.
-  [[nodiscard]] std::optional<Resources> cut(std::uint32_t shape, std::uint32_t agent) const;
+  [[nodiscard]] std::optional<Resources> resources_for(std::uint32_t shape,
+                                                       std::uint32_t agent) const;
   // Returns the limit that forbids a task of this shape to take `taken`: `max-offer`, `quota-limit`
   // or `quota-guarantee`. Returns an empty string if no limit does.
-  [[nodiscard]] std::string_view forbids(std::uint32_t shape, const Resources& taken) const;
+  [[nodiscard]] std::string_view exceeded_limit(std::uint32_t shape, const Resources& taken) const;
   [[nodiscard]] bool admits(std::uint32_t shape, std::uint32_t agent) const;
   // Returns an agent that admits the shape, or kNowhere only if no agent does. agent_finder.hpp
   // describes the search.
@@ -150,7 +157,7 @@ class Arrangement {
     std::optional<std::uint32_t> tasks_max;
     bool open = false;
     bool counted = false;  // True if the agent's reservations count toward quotas.
-    bool reserves = false;
+    bool has_reservations = false;
   };
   struct Task {
     std::uint32_t shape = 0;
@@ -166,7 +173,7 @@ class Arrangement {
   };
   // A journal entry for one change. It holds the values from before the change.
   struct Change {
-    enum class Kind : std::uint8_t { Made, Moved, Free, Held, Status };
+    enum class Kind : std::uint8_t { Created, Moved, Free, Held, Status };
 
     Kind kind;
     Status status = {};
@@ -177,10 +184,10 @@ class Arrangement {
 
   void add_agents();
   void add_tasks();
-  [[nodiscard]] std::optional<Resources> grant(std::uint32_t shape, std::uint32_t agent) const;
-  void hold(std::uint32_t task, std::uint32_t agent, Resources taken);
-  void enter(std::uint32_t task, std::uint32_t agent);
-  void leave(std::uint32_t task, std::uint32_t origin);
+  [[nodiscard]] std::optional<Resources> try_admit(std::uint32_t shape, std::uint32_t agent) const;
+  void assign(std::uint32_t task, std::uint32_t agent, Resources taken);
+  void attach(std::uint32_t task, std::uint32_t agent);
+  void detach(std::uint32_t task, std::uint32_t origin);
   void set_task(std::uint32_t task, const Task& now);
   void update_free(std::uint32_t agent, std::uint32_t task);
   void change_free(std::uint32_t agent, Resources free);
@@ -193,7 +200,7 @@ class Arrangement {
   bool has_replacements_ = false;
   bool has_at_least_ = false;
   placement::RuleIndex rule_index_;
-  QuotaBooks books_;
+  QuotaBooks quota_ledger_;
   Limits max_offer_;
   std::vector<Agent> agents_;
   std::vector<Resources> totals_;  // The total resources of one agent in each class.
@@ -201,9 +208,10 @@ class Arrangement {
   std::vector<Resources> held_;  // The resources that each task holds.
   // The indices of the budgets that apply to each kind of task.
   std::vector<std::vector<std::uint32_t>> budgets_;
-  std::vector<std::int64_t> left_;  // The number of evictions that each budget still allows.
+  std::vector<std::int64_t>
+      evictions_left_;  // The number of evictions that each budget still allows.
   std::vector<PlanBudget> all_budgets_;
-  std::vector<std::uint32_t> everywhere_;
+  std::vector<std::uint32_t> every_agent_shapes_;
   std::vector<Change> journal_;
   // The old resources for each journal entry of kind Free or Held, in journal order.
   std::vector<Resources> saved_;

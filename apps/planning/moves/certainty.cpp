@@ -52,7 +52,7 @@ struct Slack {
 
 // Returns the resources that a task can make unusable for other tasks. A fraction of a GPU is
 // rounded up, because it can make the whole card unusable.
-Quantities spoiled_by(const DemandShape& needs) {
+Quantities blocked_resources(const DemandShape& needs) {
   Quantities amounts = quantities_of(needs);
   const std::int64_t cards = (needs.resources.gpus().milli + 999) / 1000;
   amounts.set(KnownName::Gpus, Quantity::whole(std::max<std::int64_t>(needs.cards, cards)));
@@ -66,7 +66,7 @@ class PlaceProof {
     std::map<std::uint32_t, std::int64_t> shapes;
     for (const std::uint32_t task : tasks) ++shapes[cluster.shape_of(task)];
     for (const ClusterState::Task& task : state_.pending) ++shapes[task.shape];
-    for (const auto& [shape, count] : shapes) add_rivals(state_.shapes[shape], count);
+    for (const auto& [shape, count] : shapes) add_competitors(state_.shapes[shape], count);
   }
 
   // Returns true if a task of this shape is proved to get an agent. If `home` is not kNowhere, only
@@ -105,7 +105,7 @@ class PlaceProof {
     // available agent.
     std::map<std::uint32_t, std::vector<std::uint32_t>> by_place;
     for (const std::uint32_t agent : agents) {
-      if (!cluster_.gone(agent)) by_place[levelled->of_agent[agent]].push_back(agent);
+      if (!cluster_.is_gone(agent)) by_place[levelled->of_agent[agent]].push_back(agent);
     }
     by_place.erase(0);  // Place 0 holds the agents that lack the property.
     return std::ranges::all_of(by_place, [&](const auto& place) {
@@ -118,21 +118,22 @@ class PlaceProof {
   // whole place. The empty key is for conflicts that forbid a single agent.
   using Conflicts = std::map<std::string, std::int64_t>;
 
-  void add_rivals(const ClusterState::Shape& shape, std::int64_t count) {
+  void add_competitors(const ClusterState::Shape& shape, std::int64_t count) {
     const placement::Rules& rules = state_.rules(shape.kind);
-    const Quantities needs = spoiled_by(shape.needs);
+    const Quantities needs = blocked_resources(shape.needs);
     tasks_ += count;
     kinds_[shape.kind] += count;
     largest_ = largest_.max(needs);
     needs.for_each([&](const ResourceName& name, Quantity amount) {
       sums_[name] += static_cast<double>(amount.milli) * static_cast<double>(count);
     });
-    if (!rules.host_ports.empty()) listeners_ += count;
+    if (!rules.host_ports.empty()) host_port_tasks_ += count;
     for (const placement::Neighbours& apart : rules.anti_affinity) {
       for (const std::uint32_t kind : cluster_.rule_index().kinds_of(apart.tasks)) {
         // Skip the task's own kind, because conflicts_of() already counts the rule for tasks of
         // that kind.
-        if (--steps_ > 0 && kind != shape.kind) add_conflict(repelled_[kind], apart.per, count);
+        if (--steps_ > 0 && kind != shape.kind)
+          add_conflict(anti_affinity_conflicts_[kind], apart.per, count);
       }
     }
   }
@@ -155,8 +156,8 @@ class PlaceProof {
   // and from host ports. Spread is not included.
   [[nodiscard]] Conflicts conflicts_of(std::uint32_t kind) {
     const placement::Rules& rules = state_.rules(kind);
-    Conflicts conflicts = repelled_[kind];
-    if (!rules.host_ports.empty() && listeners_ > 1) conflicts[""] += listeners_ - 1;
+    Conflicts conflicts = anti_affinity_conflicts_[kind];
+    if (!rules.host_ports.empty() && host_port_tasks_ > 1) conflicts[""] += host_port_tasks_ - 1;
     for (const placement::Neighbours& apart : rules.anti_affinity) {
       add_conflict(conflicts, apart.per, others_in(apart.tasks, kind));
     }
@@ -167,11 +168,12 @@ class PlaceProof {
   // all rules except `tasks_max`.
   [[nodiscard]] Slack slack_of(std::uint32_t shape, std::uint32_t agent) const {
     const ClusterState::Shape& wanted = state_.shapes[shape];
-    if (!cluster_.open(agent) || !state_.suits(wanted, agent) || !cluster_.cut(shape, agent)) {
+    if (!cluster_.is_open(agent) || !state_.suits(wanted, agent) ||
+        !cluster_.resources_for(shape, agent)) {
       return {};
     }
     const bool counted_alike = wanted.needs.resources.non_scalars().empty() &&
-                               (wanted.needs.cards == 0 || !cluster_.reserves(agent));
+                               (wanted.needs.cards == 0 || !cluster_.has_reservations(agent));
     // Sums say nothing about fixed ports or reserved GPUs, because a single other task may take
     // them.
     if (!counted_alike) return {1, 0};
@@ -182,9 +184,9 @@ class PlaceProof {
     for (std::uint32_t i = 0; i < cards.end(); ++i) whole += cards.get(i) / Cards::kMilliMax;
     has.set(KnownName::Gpus, Quantity::whole(whole));
 
-    const std::int64_t slots = cluster_.slots(agent).value_or(UINT32_MAX);
+    const std::int64_t slots = cluster_.free_slots(agent).value_or(UINT32_MAX);
     Slack least{slots, static_cast<double>(slots) / static_cast<double>(tasks_)};
-    spoiled_by(wanted.needs).for_each([&](const ResourceName& name, Quantity need) {
+    blocked_resources(wanted.needs).for_each([&](const ResourceName& name, Quantity need) {
       const std::int64_t slack = has.get(name).milli - need.milli;
       const double all = sums_.at(name);
       // The agent has enough of this resource for all tasks together.
@@ -252,19 +254,19 @@ class PlaceProof {
   std::int64_t steps_ = kProofStepsMax;
   // The following fields summarize all tasks that need an agent.
   std::int64_t tasks_ = 0;
-  std::int64_t listeners_ = 0;  // The number of tasks with host ports.
+  std::int64_t host_port_tasks_ = 0;  // The number of tasks with host ports.
   Quantities largest_;
   std::map<ResourceName, double> sums_;
   std::map<std::uint32_t, std::int64_t> kinds_;
   // For each kind, the conflicts that come from the anti-affinity of other kinds against it.
-  std::map<std::uint32_t, Conflicts> repelled_;
+  std::map<std::uint32_t, Conflicts> anti_affinity_conflicts_;
 };
 
 // Returns true if a quota could block one of the tasks, assuming that all tasks counted against
 // that task's role.
 bool quotas_can_bind(const Arrangement& cluster, std::span<const std::uint32_t> tasks) {
   const ClusterState& state = cluster.state();
-  if (!cluster.books().any() && state.scenario.policy.max_offer.empty()) return false;
+  if (!cluster.quota_ledger().any() && state.scenario.policy.max_offer.empty()) return false;
   std::vector<std::uint32_t> shapes;
   for (const std::uint32_t task : tasks) shapes.push_back(cluster.shape_of(task));
   for (const ClusterState::Task& task : state.pending) shapes.push_back(task.shape);
@@ -275,19 +277,20 @@ bool quotas_can_bind(const Arrangement& cluster, std::span<const std::uint32_t> 
     sum += needs;
   }
   return std::ranges::any_of(shapes, [&](std::uint32_t shape) {
-    const QuotaBooks::Allowance allowed = cluster.books().allowance(state.shapes[shape].tenant);
+    const QuotaBooks::Allowance allowed =
+        cluster.quota_ledger().allowance(state.shapes[shape].tenant);
     return allowed.by_limit.cap(sum) != sum || allowed.by_guarantees.cap(sum) != sum;
   });
 }
 
 // Returns true if something that the proof does not model can affect the placement: waiting tasks
 // of unknown shape, preemption by pending tasks, or quotas that may bind.
-bool has_unknown_rivals(Arrangement& cluster, std::span<const std::uint32_t> tasks) {
+bool has_unknown_competitors(Arrangement& cluster, std::span<const std::uint32_t> tasks) {
   const ClusterState& state = cluster.state();
   if (state.waiting > state.pending.size()) return true;
   const bool limited = quotas_can_bind(cluster, tasks);
   for (std::uint32_t agent = 0; limited && agent < state.agents.size(); ++agent) {
-    if (cluster.reserves(agent)) return true;
+    if (cluster.has_reservations(agent)) return true;
   }
   return std::ranges::any_of(state.pending, [&](const ClusterState::Task& task) {
     return limited || cluster.finder().outranks_any(task.shape);
@@ -298,7 +301,7 @@ bool has_unknown_rivals(Arrangement& cluster, std::span<const std::uint32_t> tas
 
 bool surely_placed(Arrangement& cluster, std::span<const std::uint32_t> tasks) {
   if (tasks.empty()) return true;
-  if (has_unknown_rivals(cluster, tasks)) return false;
+  if (has_unknown_competitors(cluster, tasks)) return false;
   PlaceProof proof(cluster, tasks);
   std::vector<bool> proved(cluster.state().shapes.size());
   return std::ranges::all_of(tasks, [&](std::uint32_t task) {

@@ -34,10 +34,10 @@ std::int64_t copies_on_cards(Cards free, std::uint32_t count, std::uint32_t mill
 
 // Tries to place the evicted tasks in `away`, and removes the placed tasks from that list. Returns
 // false if no task could be placed.
-bool restart_victims(Arrangement& cluster, std::vector<std::uint32_t>& away, Copies& made) {
+bool restart_victims(Arrangement& cluster, std::vector<std::uint32_t>& away, Copies& copies) {
   if (away.empty()) return false;
-  const Moves moves = place(cluster, away, {.tolerated = UINT64_MAX});
-  std::ranges::copy_if(moves.all, std::back_inserter(made.restarted),
+  const Moves moves = place(cluster, away, {.unplaced_max = UINT64_MAX});
+  std::ranges::copy_if(moves.all, std::back_inserter(copies.restarted),
                        [](const Move& move) { return move.to != kNowhere; });
   away = unplaced_tasks(moves);
   return away.size() < moves.all.size();
@@ -47,8 +47,8 @@ bool restart_victims(Arrangement& cluster, std::vector<std::uint32_t>& away, Cop
 
 Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
                     KubeScheduler* scheduler) {
-  cluster.finder().start_over();
-  if (preempt && cluster.finder().outranks_any(shape)) cluster.finder().focus(shape);
+  cluster.finder().reset_searches();
+  if (preempt && cluster.finder().outranks_any(shape)) cluster.finder().track_shape(shape);
   // Victims on different agents are compared only up to this cluster size. In a larger cluster,
   // comparing them for each copy would take too long.
   constexpr std::size_t kComparedMax = 100;
@@ -58,27 +58,28 @@ Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
       std::ranges::any_of(state.tenants, [](const auto& one) { return !one.guaranteed.empty(); });
   const bool compares = choice_matters && state.agents.size() <= kComparedMax;
   VictimChoice choice(cluster, compares ? kComparedMax : 1, scheduler);
-  Copies made;
+  Copies copies;
   std::vector<std::uint32_t> away;
-  for (; made.count < kPlacedCopiesMax; ++made.count) {
+  for (; copies.count < kPlacedCopiesMax; ++copies.count) {
     const std::uint32_t task = cluster.new_task(shape);
-    VictimChoice::Victims room{cluster.find(shape), {}};
-    if (room.agent != kNowhere && scheduler != nullptr) room.agent = scheduler->choose(task);
-    if (room.agent == kNowhere && preempt) room = choice.make_room(shape);
-    if (room.agent == kNowhere && restart_victims(cluster, away, made))
-      room = choice.make_room(shape);
-    if (room.agent == kNowhere) break;
-    std::ranges::copy_if(room.tasks, std::back_inserter(away), [&](std::uint32_t victim) {
+    VictimChoice::Victims target{cluster.find(shape), {}};
+    if (target.agent != kNowhere && scheduler != nullptr) target.agent = scheduler->choose(task);
+    if (target.agent == kNowhere && preempt) target = choice.make_room(shape);
+    if (target.agent == kNowhere && restart_victims(cluster, away, copies))
+      target = choice.make_room(shape);
+    if (target.agent == kNowhere) break;
+    std::ranges::copy_if(target.tasks, std::back_inserter(away), [&](std::uint32_t victim) {
       return victim < state.tasks.size() &&
-             (state.tasks[victim].group != kNowhere || cluster.at_least_of(victim) != kNowhere);
+             (state.tasks[victim].group != kNowhere || cluster.at_least_budget(victim) != kNowhere);
     });
-    cluster.put_admitted(task, room.agent);
-    if (made.steps.empty() || made.steps.back().agent != room.agent || !room.tasks.empty()) {
-      made.steps.push_back({room.agent, 0, std::move(room.tasks)});
+    cluster.put_admitted(task, target.agent);
+    if (copies.steps.empty() || copies.steps.back().agent != target.agent ||
+        !target.tasks.empty()) {
+      copies.steps.push_back({target.agent, 0, std::move(target.tasks)});
     }
-    ++made.steps.back().count;
+    ++copies.steps.back().count;
   }
-  return made;
+  return copies;
 }
 
 CopyCounter::CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt)
@@ -89,21 +90,21 @@ CopyCounter::CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt
       role_(state_.tenants[shape_.tenant].role),
       start_(cluster.mark()),
       preempt_(preempt && cluster.finder().outranks_any(shape)),
-      repels_itself_(cluster.rule_index().selects_itself(shape_.kind) ||
-                     !state_.rules(shape_.kind).host_ports.empty()),
+      copies_conflict_(cluster.rule_index().selects_itself(shape_.kind) ||
+                       !state_.rules(shape_.kind).host_ports.empty()),
       needs_(shape_.needs.resources.list()),
       large_enough_(state_.scenario.cluster.size()) {
   const ClusterState& state = state_;
-  const bool far = rules_reach_far();
-  const bool limited =
-      cluster.books().any() || (preempt_ && (!state.away_max.empty() || cluster.has_at_least()));
-  sums_agents_ = !far && !(limited && (preempt_ || repels_itself_));
-  order_decides_ =
+  const bool far = rules_span_agents();
+  const bool limited = cluster.quota_ledger().any() ||
+                       (preempt_ && (!state.away_max.empty() || cluster.has_at_least()));
+  is_additive_ = !far && !(limited && (preempt_ || copies_conflict_));
+  depends_on_order_ =
       preempt_ ? far || limited : far && cluster.rule_index().selects_itself(shape_.kind);
   if (shape_.needs.ports > 0 && shape_.needs.resources.ports().empty()) {
     needs_.push_back(Resource::of(KnownName::Ports, Ranges()));
   }
-  sums_.resize(Resourcewise + 2 * needs_.size());
+  sums_.resize(FirstResource + 2 * needs_.size());
   for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
     const ClusterState::Host& host = state.agents[agent];
     if (agent == 0 || state.agents[agent - 1].of_class != host.of_class) {
@@ -115,7 +116,7 @@ CopyCounter::CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt
   }
 }
 
-bool CopyCounter::rules_reach_far() {
+bool CopyCounter::rules_span_agents() {
   const auto wide = [&](const auto& rule) { return !cluster_.finder().places(rule.per).single; };
   const auto levels = [&](const placement::SpreadRule& rule) {
     return rule.skew_max > 0 || wide(rule);
@@ -151,7 +152,7 @@ std::int64_t CopyCounter::copies(const Resource& need, const Resources& free) co
 
 CopyCounter::Counts CopyCounter::count(std::uint32_t agent) {
   Counts counts(sums_.size());
-  if (!cluster_.open(agent) || !state_.suits(shape_, agent)) return counts;
+  if (!cluster_.is_open(agent) || !state_.suits(shape_, agent)) return counts;
   const auto violation = cluster_.violation(index_, agent);
   if (violation && violation->rule <= placement::Rule::Volume) return counts;
   counts[Suitable] = 1;
@@ -162,36 +163,36 @@ CopyCounter::Counts CopyCounter::count(std::uint32_t agent) {
     for (const std::uint32_t task : possible_victims(cluster_, index_, agent)) cluster_.evict(task);
   }
   count_resources(agent, counts);
-  if (sums_agents_ && cluster_.has_rules()) count_rules(agent, counts);
+  if (is_additive_ && cluster_.has_rules()) count_rules(agent, counts);
   cluster_.roll_back(before);
   return counts;
 }
 
 void CopyCounter::count_rules(std::uint32_t agent, Counts& counts) {
   std::int64_t placed = 0;
-  while (repels_itself_ && cluster_.put(cluster_.new_task(index_), agent)) ++placed;
+  while (copies_conflict_ && cluster_.put(cluster_.new_task(index_), agent)) ++placed;
   const auto violation = cluster_.violation(index_, agent);
   if (!violation) return;
-  counts[Rulewise + static_cast<std::size_t>(violation->rule)] = counts[Fitting] - placed;
+  counts[FirstRule + static_cast<std::size_t>(violation->rule)] = counts[Fitting] - placed;
   counts[Fitting] = placed;
-  for (std::size_t i = Resourcewise + 1; i < counts.size(); i += 2)
+  for (std::size_t i = FirstResource + 1; i < counts.size(); i += 2)
     counts[i] = std::min(counts[i], placed);
 }
 
 void CopyCounter::count_resources(std::uint32_t agent, Counts& counts) const {
   const Resources free = cluster_.usable(agent, role_);
-  const std::optional<std::uint32_t> slots = cluster_.slots(agent);
+  const std::optional<std::uint32_t> slots = cluster_.free_slots(agent);
   counts[slots ? Slots : Unlimited] = slots.value_or(1);
   counts[Fitting] = needs_.empty() ? std::int64_t{kPlacedCopiesMax} : INT64_MAX;
   if (slots) counts[Fitting] = *slots;
   for (std::size_t i = 0; i < needs_.size(); ++i) {
-    counts[Resourcewise + 2 * i] = copies(needs_[i], free);
-    counts[Fitting] = std::min(counts[Fitting], counts[Resourcewise + 2 * i]);
+    counts[FirstResource + 2 * i] = copies(needs_[i], free);
+    counts[Fitting] = std::min(counts[Fitting], counts[FirstResource + 2 * i]);
   }
-  if (!cluster_.reserves(agent)) return;
+  if (!cluster_.has_reservations(agent)) return;
   const Resources reserved = free.reserved();
   for (std::size_t i = 0; i < needs_.size(); ++i) {
-    counts[Resourcewise + 2 * i + 1] = std::min(counts[Fitting], copies(needs_[i], reserved));
+    counts[FirstResource + 2 * i + 1] = std::min(counts[Fitting], copies(needs_[i], reserved));
   }
 }
 
@@ -199,7 +200,7 @@ void CopyCounter::count_resources(std::uint32_t agent, Counts& counts) const {
 // whether they are used or not, so the tasks that fit into reservations are added to what the quota
 // allows.
 void CopyCounter::add_quota_bounds(const Counts& sums, FitCount& fit) const {
-  const QuotaBooks::Allowance allowed = cluster_.books().allowance(shape_.tenant);
+  const QuotaBooks::Allowance allowed = cluster_.quota_ledger().allowance(shape_.tenant);
   const auto add = [&](const char* name, const Limits& limits, bool for_each_task) {
     std::optional<std::int64_t> least;
     for (std::size_t i = 0; i < needs_.size(); ++i) {
@@ -207,7 +208,7 @@ void CopyCounter::add_quota_bounds(const Counts& sums, FitCount& fit) const {
       const Quantity need = needs_[i].scalar;
       if (most == Limits::kUnlimited || need == Quantity{}) continue;
       if (for_each_task && need <= most) continue;
-      const std::int64_t tasks = sums[Resourcewise + 2 * i + 1] + most.milli / need.milli;
+      const std::int64_t tasks = sums[FirstResource + 2 * i + 1] + most.milli / need.milli;
       least = std::min(least.value_or(tasks), tasks);
     }
     if (least) fit.bounds.push_back({name, static_cast<std::uint64_t>(*least)});
@@ -226,7 +227,7 @@ FitCount CopyCounter::summed() {
   FitCount fit{.tasks = static_cast<std::uint64_t>(sums[Fitting])};
   for (std::size_t i = 0; i < needs_.size(); ++i) {
     fit.bounds.push_back({std::string(needs_[i].name.view()),
-                          static_cast<std::uint64_t>(sums[Resourcewise + 2 * i])});
+                          static_cast<std::uint64_t>(sums[FirstResource + 2 * i])});
   }
   const std::string slots(name_of(placement::Rule::TasksMax));
   if (sums[LargeEnough] > 0 && sums[Unlimited] == 0) {
@@ -234,7 +235,7 @@ FitCount CopyCounter::summed() {
   }
   fit.limit = fit.bounds.empty() ? "nothing"
                                  : std::ranges::min(fit.bounds, {}, &FitCount::Bound::tasks).name;
-  const auto rules = sums.begin() + Rulewise;
+  const auto rules = sums.begin() + FirstRule;
   if (const auto worst = std::max_element(rules, rules + kRules); *worst > 0) {
     fit.limit = name_of(static_cast<placement::Rule>(worst - rules));
   }
@@ -248,16 +249,17 @@ FitCount CopyCounter::summed() {
   return fit;
 }
 
-FitCount CopyCounter::room(KubeScheduler* scheduler) {
+FitCount CopyCounter::count_fitting(KubeScheduler* scheduler) {
   FitCount fit = summed();
-  if (sums_agents_) return fit;
+  if (is_additive_) return fit;
   const std::uint64_t with_all_victims = fit.tasks;
   const Arrangement::Mark before = cluster_.mark();
-  fit.tasks = place_copies(cluster_, index_, preempt_, order_decides_ ? scheduler : nullptr).count;
+  fit.tasks =
+      place_copies(cluster_, index_, preempt_, depends_on_order_ ? scheduler : nullptr).count;
   // Report as the limit the rule that forbids the most agents with enough free resources.
   std::array<std::uint32_t, kRules> agents{};
   for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
-    if (!cluster_.open(agent) || !cluster_.cut(index_, agent)) continue;
+    if (!cluster_.is_open(agent) || !cluster_.resources_for(index_, agent)) continue;
     const auto violation = cluster_.violation(index_, agent);
     if (violation && violation->rule > placement::Rule::TasksMax)
       ++agents[static_cast<std::size_t>(violation->rule)];
@@ -265,7 +267,7 @@ FitCount CopyCounter::room(KubeScheduler* scheduler) {
   const bool by_quota = !cluster_.finder().refusal(index_).empty();
   if (const auto* const worst = std::ranges::max_element(agents); *worst > 0 && !by_quota) {
     fit.limit = name_of(static_cast<placement::Rule>(worst - agents.data()));
-  } else if (preempt_ && fit.tasks < with_all_victims && !by_quota && !rules_reach_far()) {
+  } else if (preempt_ && fit.tasks < with_all_victims && !by_quota && !rules_span_agents()) {
     fit.limit = "protected";
   }
   cluster_.roll_back(before);

@@ -46,15 +46,15 @@ class CopyCounter {
   // Counting leaves the cluster unchanged.
   CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt);
 
-  [[nodiscard]] bool sums_agents() const { return sums_agents_; }
+  [[nodiscard]] bool is_additive() const { return is_additive_; }
   // Returns true if a different order of placements can give a different count.
-  [[nodiscard]] bool order_decides() const { return order_decides_; }
+  [[nodiscard]] bool depends_on_order() const { return depends_on_order_; }
   [[nodiscard]] bool preempts() const { return preempt_; }
 
-  // Returns how many copies fit, and what limits them. If order_decides() is true and `scheduler`
-  // is set, the scheduler chooses the agents.
-  [[nodiscard]] FitCount room(KubeScheduler* scheduler = nullptr);
-  // Returns the count as a sum over the agents. If sums_agents() is false, the sum ignores the
+  // Returns how many copies fit, and what limits them. If depends_on_order() is true and
+  // `scheduler` is set, the scheduler chooses the agents.
+  [[nodiscard]] FitCount count_fitting(KubeScheduler* scheduler = nullptr);
+  // Returns the count as a sum over the agents. If is_additive() is false, the sum ignores the
   // rules between tasks.
   [[nodiscard]] FitCount summed();
 
@@ -72,11 +72,11 @@ class CopyCounter {
     Fitting,
     Slots,
     Unlimited,  // The number of agents without `tasks_max`.
-    Rulewise,
-    Resourcewise = Rulewise + kRules,
+    FirstRule,
+    FirstResource = FirstRule + kRules,
   };
 
-  [[nodiscard]] bool rules_reach_far();
+  [[nodiscard]] bool rules_span_agents();
   [[nodiscard]] Counts count(std::uint32_t agent);
   void count_resources(std::uint32_t agent, Counts& counts) const;
   void count_rules(std::uint32_t agent, Counts& counts);
@@ -90,9 +90,9 @@ class CopyCounter {
   const std::string& role_;
   Arrangement::Mark start_;
   bool preempt_;
-  bool repels_itself_;  // True if one copy can forbid the placement of the next copy.
-  bool sums_agents_ = true;
-  bool order_decides_ = false;
+  bool copies_conflict_;  // True if one copy can forbid the placement of the next copy.
+  bool is_additive_ = true;
+  bool depends_on_order_ = false;
   std::vector<Resource> needs_;
   // For each agent class, true if an empty agent can hold one copy.
   std::vector<bool> large_enough_;

@@ -40,7 +40,7 @@ class FreeBlocks {
   }
 
   // Returns a mask with one bit for each position in `block` that has at least `needs` free.
-  [[nodiscard]] std::uint64_t passing(std::size_t block, Amounts needs) const {
+  [[nodiscard]] std::uint64_t fitting_mask(std::size_t block, Amounts needs) const {
     const Block& of = blocks_[block];
     const auto cpus = static_cast<float>(needs.cpus);
     const auto mem = static_cast<float>(needs.mem);

@@ -27,7 +27,7 @@ std::int32_t whole_points(double points) { return static_cast<std::int32_t>(poin
 // Returns all agents in the scheduler's order: the first agent of each zone, then the second of
 // each, and so on. kube-scheduler keeps a zone's agents in the order in which it learned of them.
 // After it has started, that is the order of their names.
-std::vector<std::uint32_t> zones_in_turn(Arrangement& cluster) {
+std::vector<std::uint32_t> interleave_zones(Arrangement& cluster) {
   const auto& agents = cluster.state().agents;
   const AgentFinder::Places& zones = cluster.finder().places("topology.kubernetes.io/zone");
   std::vector<std::uint32_t> order(agents.size());
@@ -68,7 +68,7 @@ KubeScheduler::KubeScheduler(Arrangement& cluster)
       preferences_(cluster),
       suits_(cluster.rule_index().layout().kinds.size()),
       nodes_(state_.agents.size()),
-      order_(zones_in_turn(cluster)),
+      order_(interleave_zones(cluster)),
       members_(state_.scenario.cluster.size()) {
   for (std::uint32_t position = 0; position < order_.size(); ++position) {
     nodes_[order_[position]].position = position;
@@ -125,7 +125,7 @@ bool KubeScheduler::is_of_manifest(std::uint32_t task) const {
 // So tasks from manifests arrive in the order of their workloads, but the seed mixes the tasks of 1
 // to 6 neighbouring workloads. All other tasks arrive in random order, and with every third seed
 // they arrive owner by owner.
-std::uint64_t KubeScheduler::turn_of(std::uint32_t task) const {
+std::uint64_t KubeScheduler::queue_position(std::uint32_t task) const {
   constexpr std::uint64_t kMixedWorkloadsMax = 6;
   constexpr std::uint64_t kTurnsOfWorkload = 1U << 24U;
   const Choices choices(seed_);
@@ -163,21 +163,21 @@ void KubeScheduler::refresh() {
   for (const std::uint32_t agent : stale_) {
     Node& node = nodes_[agent];
     node.stale = false;
-    if (std::exchange(node.gone, cluster_.gone(agent)) != cluster_.gone(agent))
+    if (std::exchange(node.gone, cluster_.is_gone(agent)) != cluster_.is_gone(agent))
       node.gone ? --present_ : ++present_;
-    round_changed |= std::exchange(node.open, cluster_.open(agent)) != cluster_.open(agent);
+    round_changed |= std::exchange(node.open, cluster_.is_open(agent)) != cluster_.is_open(agent);
     const Resources& free = cluster_.free(agent);
     node.free = {thousandths_of(free, KnownName::Cpus), thousandths_of(free, KnownName::Mem)};
-    if (!node.open || cluster_.slots(agent) == 0U) node.free = {-1, -1};
+    if (!node.open || cluster_.free_slots(agent) == 0U) node.free = {-1, -1};
     free_.set(node.position, node.free);
-    node.plain = !cluster_.reserves(agent) &&
+    node.plain = !cluster_.has_reservations(agent) &&
                  cluster_.rule_index().standing(agent) == placement::Standing::Open;
   }
   stale_.clear();
   if (!round_changed) return;
-  round_.clear();
+  open_positions_.clear();
   for (const std::uint32_t agent : order_) {
-    if (nodes_[agent].open) round_.push_back(nodes_[agent].position);
+    if (nodes_[agent].open) open_positions_.push_back(nodes_[agent].position);
   }
 }
 
@@ -206,7 +206,7 @@ std::size_t KubeScheduler::search(std::uint32_t shape, std::size_t from, std::si
   const Amounts needs{thousandths_of(of.needs.resources, KnownName::Cpus),
                       thousandths_of(of.needs.resources, KnownName::Mem)};
   const bool plain =
-      is_plain_shape(state_, of) && cluster_.forbids(shape, of.needs.resources).empty();
+      is_plain_shape(state_, of) && cluster_.exceeded_limit(shape, of.needs.resources).empty();
   const bool by_class = cluster_.rule_index().holds_for_class(of.kind, std::nullopt);
   Verdicts& lasting = suits_[cluster_.rule_index().filter_of(of.kind)];
   for (Bits* const bits : {&lasting.yes, &lasting.no}) bits->resize(free_.blocks());
@@ -214,7 +214,7 @@ std::size_t KubeScheduler::search(std::uint32_t shape, std::size_t from, std::si
   for (std::size_t block = from / FreeBlocks::kBlock; block * FreeBlocks::kBlock < end; ++block) {
     std::uint64_t left =
         std::exchange(ahead, UINT64_MAX) & ~lasting.no[block] & ~allowed_.no[block];
-    if (left != 0) left &= free_.passing(block, needs);
+    if (left != 0) left &= free_.fitting_mask(block, needs);
     for (; left != 0; left &= (left - 1) & ~allowed_.no[block]) {
       const std::size_t position =
           block * FreeBlocks::kBlock + static_cast<std::size_t>(std::countr_zero(left));
@@ -235,16 +235,17 @@ std::size_t KubeScheduler::search(std::uint32_t shape, std::size_t from, std::si
 
 void KubeScheduler::find_candidates(std::uint32_t shape) {
   candidates_.clear();
-  if (round_.empty()) return;
+  if (open_positions_.empty()) return;
   for (Bits* const bits : {&allowed_.yes, &allowed_.no}) bits->assign(free_.blocks(), 0);
   const std::size_t wanted = candidates_among(present_);
-  const std::size_t first = next_ % round_.size();
-  std::size_t end = search(shape, round_[first], order_.size(), wanted);
+  const std::size_t first = next_ % open_positions_.size();
+  std::size_t end = search(shape, open_positions_[first], order_.size(), wanted);
   if (candidates_.size() < wanted && first > 0) {
-    end = search(shape, 0, round_[first], wanted);
-    work_ += round_.size();
+    end = search(shape, 0, open_positions_[first], wanted);
+    work_ += open_positions_.size();
   }
-  next_ = static_cast<std::size_t>(std::ranges::lower_bound(round_, end) - round_.begin());
+  next_ = static_cast<std::size_t>(std::ranges::lower_bound(open_positions_, end) -
+                                   open_positions_.begin());
   work_ = work_ + next_ - first;
 }
 

@@ -53,17 +53,18 @@ class KubeScheduler final : private Arrangement::Watcher {
   // Returns true if, for the current seed, the scheduler is faster than the controllers that create
   // pods. This holds for half of the seeds. The scheduler's queue then stays empty, so a high
   // priority does not let a task go first.
-  [[nodiscard]] bool keeps_up() const { return (seed_ - 1) / 2 % 2 == 1; }
+  [[nodiscard]] bool outpaces_controllers() const { return (seed_ - 1) / 2 % 2 == 1; }
   [[nodiscard]] bool is_of_manifest(std::uint32_t task) const;
-  // Returns the task's position in the queue, where the lowest number goes first. If keeps_up() is
-  // true, this orders all tasks. Otherwise, it orders tasks of equal priority.
-  [[nodiscard]] std::uint64_t turn_of(std::uint32_t task) const;
+  // Returns the task's position in the queue, where the lowest number goes first. If
+  // outpaces_controllers() is true, this orders all tasks. Otherwise, it orders tasks of equal
+  // priority.
+  [[nodiscard]] std::uint64_t queue_position(std::uint32_t task) const;
   // Returns the agent chosen for the task, or kNowhere only if no agent admits the task.
   [[nodiscard]] std::uint32_t choose(std::uint32_t task);
   // Returns the smallest number of candidates that any choice so far has had.
   [[nodiscard]] std::size_t fewest_candidates() const { return fewest_candidates_; }
   // Returns the work done so far, where examining one agent counts as one unit.
-  [[nodiscard]] std::uint64_t work() const { return work_ + preferences_.looks(); }
+  [[nodiscard]] std::uint64_t work() const { return work_ + preferences_.work(); }
 
   // Returns how many admitting agents the scheduler collects before it scores them, in a cluster
   // with `agents` agents.
@@ -117,12 +118,12 @@ class KubeScheduler final : private Arrangement::Watcher {
   std::vector<std::uint32_t> stale_;
   // All agents, in the order in which the scheduler visits them.
   std::vector<std::uint32_t> order_;
-  std::vector<std::uint32_t> round_;  // The positions in `order_` of the open agents.
+  std::vector<std::uint32_t> open_positions_;  // The positions in `order_` of the open agents.
   FreeBlocks free_{order_.size()};
   // For each agent class, the blocks that contain its agents, each with a mask of those agents.
   std::vector<std::vector<std::pair<std::size_t, std::uint64_t>>> members_;
   std::size_t present_ = 0;  // The number of agents that are not gone.
-  std::size_t next_ = 0;     // The index in `round_` at which the next search begins.
+  std::size_t next_ = 0;     // The index in `open_positions_` at which the next search begins.
   // For the task being placed, the cached verdicts of the rules that depend on other tasks.
   Verdicts allowed_;
   std::vector<ScoredAgent> candidates_;

@@ -30,8 +30,8 @@ class MasterVictims final : private master::VictimTest {
   // Returns the cheapest set of victims found on `agent` that lets it admit `shape`. Returns
   // nullopt if there is no such set, or if none is cheaper than `to_beat`, which may be null.
   // Leaves the cluster unchanged.
-  [[nodiscard]] std::optional<Found> on(std::uint32_t shape, std::uint32_t agent,
-                                        const master::VictimCost* to_beat);
+  [[nodiscard]] std::optional<Found> find_on_agent(std::uint32_t shape, std::uint32_t agent,
+                                                   const master::VictimCost* to_beat);
   // Records that the task was preempted. It counts against its group's `away_max` until it has an
   // agent again.
   void note_victim(std::uint32_t task);
@@ -39,16 +39,16 @@ class MasterVictims final : private master::VictimTest {
  private:
   [[nodiscard]] bool passes(std::span<const std::uint32_t> candidates) const override;
   [[nodiscard]] const std::string& role_of(std::uint32_t shape) const;
-  void pose(const Quantities& lacking);
+  void build_problem(const Quantities& lacking);
   void add_candidate(std::uint32_t task, const Quantities& lacking);
-  void take(const std::string& allowance, std::int64_t all, std::int64_t amount);
+  void charge_allowance(const std::string& allowance, std::int64_t all, std::int64_t amount);
 
   Arrangement& cluster_;
   const ClusterState& state_;
   // The preempted tasks of each group, keyed by ClusterState::Task::group.
   std::map<std::uint32_t, std::vector<std::uint32_t>> victims_;
   master::VictimChoice choice_;
-  // The remaining fields belong to the current call of on().
+  // The remaining fields belong to the current call of find_on_agent().
   std::uint32_t shape_ = 0;
   std::uint32_t agent_ = 0;
   master::VictimProblem problem_;

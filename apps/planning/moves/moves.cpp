@@ -46,7 +46,7 @@ class Mover {
   // Places the tasks. A task that still has an agent is first evicted, as soon as its budgets allow
   // that.
   Moves run(std::span<const std::uint32_t> tasks) && {
-    cluster_.finder().start_over();
+    cluster_.finder().reset_searches();
     std::vector<Waiting> all;
     all.reserve(tasks.size());
     moves_.all.reserve(tasks.size());
@@ -54,12 +54,12 @@ class Mover {
     std::sort(all.begin(), all.end());
     for (const Waiting& one : all) begin(one);
     while (!ready_.empty()) {
-      pass();
+      place_ready();
       if (ready_.empty() && std::exchange(progress_, false)) retry();
     }
-    for (const Waiting& one : stuck_) give_up(one, {});
+    for (const Waiting& one : stuck_) abandon(one, {});
     for (const auto& [budget, held] : held_) {
-      for (const Waiting& one : held) give_up(one, "budget");
+      for (const Waiting& one : held) abandon(one, "budget");
     }
     return std::move(moves_);
   }
@@ -86,9 +86,9 @@ class Mover {
     const std::uint32_t evicted_before =
         cluster_.origin_of(task) == kNowhere ? kNowhere : next_move();
     if (options_.scheduler != nullptr) {
-      const bool in_turn = options_.scheduler->keeps_up();
+      const bool in_turn = options_.scheduler->outpaces_controllers();
       return {in_turn ? 0 : -std::int64_t{cluster_.state().shapes[shape].priority},
-              options_.scheduler->turn_of(task), task, evicted_before};
+              options_.scheduler->queue_position(task), task, evicted_before};
     }
     const AgentFinder::Traits& traits = cluster_.finder().traits(shape);
     const bool mixed = attempt_.number % 2 == 1 && (attempt_.number > 1 || !traits.difficult);
@@ -105,11 +105,11 @@ class Mover {
     const bool runs = cluster_.agent_of(one.task) != kNowhere;
     const bool has_run = runs || cluster_.origin_of(one.task) != kNowhere;
     if (has_run && (one.preempted || !options_.by_hand) && !cluster_.rules_of(one.task).replaced) {
-      give_up(one, "not-replaced");
+      abandon(one, "not-replaced");
     } else if (!runs) {
       ready_.push_back(one);
     } else if (budgets.size() > 1) {
-      give_up(one, "budgets");
+      abandon(one, "budgets");
     } else if (!budgets.empty() && cluster_.budget_left(budgets[0]) <= 0) {
       held_[budgets[0]].push_back(one);
     } else {
@@ -121,15 +121,15 @@ class Mover {
 
   // Tries once to place each ready task. Afterwards, `ready_` holds the new victims and the tasks
   // that a budget has released.
-  void pass() {
+  void place_ready() {
     std::vector<Waiting> turn = std::exchange(ready_, {});
     if (!std::is_sorted(turn.begin(), turn.end())) std::sort(turn.begin(), turn.end());
     std::unordered_set<std::uint32_t> failed;
     for (const Waiting& one : turn) {
       const std::uint32_t shape = cluster_.shape_of(one.task);
-      if (!failed.contains(shape) && settle(one)) continue;
+      if (!failed.contains(shape) && try_place(one)) continue;
       if (!cluster_.has_rules()) {
-        give_up(one, options_.explain ? reason_of(cluster_, shape, {}) : "");
+        abandon(one, options_.explain ? reason_of(cluster_, shape, {}) : "");
         continue;
       }
       if (cluster_.home_of(one.task) == kNowhere) failed.insert(shape);
@@ -140,7 +140,7 @@ class Mover {
   void retry() {
     const bool all = std::exchange(evicted_, false);
     std::erase_if(stuck_, [&](const Waiting& one) {
-      if (!all && !cluster_.finder().traits(cluster_.shape_of(one.task)).wavers) return false;
+      if (!all && !cluster_.finder().traits(cluster_.shape_of(one.task)).may_unblock) return false;
       ready_.push_back(one);
       return true;
     });
@@ -167,23 +167,23 @@ class Mover {
     }
   }
 
-  bool settle(const Waiting& one) {
-    VictimChoice::Victims room{agent_for(one.task), {}};
-    if (room.agent == kNowhere && options_.preempt) {
-      room = choice_.make_room(cluster_.shape_of(one.task), cluster_.home_of(one.task));
+  bool try_place(const Waiting& one) {
+    VictimChoice::Victims target{agent_for(one.task), {}};
+    if (target.agent == kNowhere && options_.preempt) {
+      target = choice_.make_room(cluster_.shape_of(one.task), cluster_.home_of(one.task));
     }
-    if (room.agent == kNowhere) return false;
+    if (target.agent == kNowhere) return false;
     const std::uint32_t index = next_move();
     moves_.all.push_back({one.task,
                           cluster_.origin_of(one.task),
-                          room.agent,
+                          target.agent,
                           one.evicted_before,
                           {},
                           one.preempted,
-                          room.tasks});
-    cluster_.put_admitted(one.task, room.agent);
+                          target.tasks});
+    cluster_.put_admitted(one.task, target.agent);
     progress_ = progress_ || !stuck_.empty();
-    for (const std::uint32_t task : room.tasks) {
+    for (const std::uint32_t task : target.tasks) {
       Waiting victim = waiting(task);
       victim.evicted_before = index;
       victim.preempted = evicted_ = true;
@@ -202,7 +202,7 @@ class Mover {
     evicted_ = true;
   }
 
-  void give_up(const Waiting& one, std::string_view why) {
+  void abandon(const Waiting& one, std::string_view why) {
     const std::uint32_t from = std::min(cluster_.agent_of(one.task), cluster_.origin_of(one.task));
     moves_.all.push_back({one.task, from, kNowhere, one.evicted_before, why, one.preempted});
     ++moves_.unplaced;
@@ -227,7 +227,7 @@ class Mover {
 // attempt only shuffles the small tasks, which cannot help a large task.
 bool worth_another_attempt(Arrangement& cluster, const Moves& moves, const MoveOptions& options,
                            bool thorough) {
-  if (moves.unplaced <= options.tolerated) return thorough && moves.victims > 0;
+  if (moves.unplaced <= options.unplaced_max) return thorough && moves.victims > 0;
   std::uint64_t small = 0;
   std::uint64_t stranded = 0;
   for (const Move& move : moves.all) {
@@ -236,19 +236,19 @@ bool worth_another_attempt(Arrangement& cluster, const Moves& moves, const MoveO
     if (!cluster.finder().traits(cluster.shape_of(move.task)).difficult) ++small;
   }
   if (thorough) return stranded > 0;
-  return small > 0 && (!cluster.has_rules() || moves.unplaced - small <= options.tolerated);
+  return small > 0 && (!cluster.has_rules() || moves.unplaced - small <= options.unplaced_max);
 }
 
 void explain_moves(Arrangement& cluster, Moves& moves) {
-  ObstacleCounter counter(cluster);
+  UnfitCounter counter(cluster);
   for (Move& move : moves.all) {
     if (move.to != kNowhere || !move.why.empty()) continue;
     const std::uint32_t shape = cluster.shape_of(move.task);
     if (const std::uint32_t home = cluster.home_of(move.task); home != kNowhere) {
-      move.why = reason_of(cluster, shape, obstacles_to(cluster, shape, home));
+      move.why = reason_of(cluster, shape, count_unfit(cluster, shape, home));
       continue;
     }
-    const auto [found, added] = moves.obstacles.try_emplace(shape);
+    const auto [found, added] = moves.unfit_reasons.try_emplace(shape);
     if (added) found->second = counter.count(shape);
     move.why = reason_of(cluster, shape, found->second);
   }
@@ -317,7 +317,7 @@ std::vector<std::uint32_t> held_by_at_least(const Arrangement& cluster,
   std::map<std::uint32_t, std::int64_t> ended;  // The number of ended tasks, keyed by budget.
   for (const std::uint32_t agent : agents) {
     for (const std::uint32_t task : cluster.tasks_on(agent)) {
-      const std::uint32_t budget = cluster.at_least_of(task);
+      const std::uint32_t budget = cluster.at_least_budget(task);
       if (budget == kNowhere || !cluster.rules_of(task).every_agent) continue;
       if (++ended[budget] > cluster.budget_left(budget)) held.push_back(task);
     }
@@ -363,12 +363,12 @@ Moves lose(Arrangement& cluster, std::span<const std::uint32_t> agents, const Mo
 std::uint64_t place_waiting(Arrangement& cluster) {
   std::vector<std::uint32_t> tasks;
   for (const ClusterState::Task& task : cluster.state().pending) {
-    const std::uint32_t made = cluster.new_task(task.shape, task.home);
+    const std::uint32_t created = cluster.new_task(task.shape, task.home);
     // Skip a task with `every_agent` that has no home, because a recorded cluster does not say
     // which agent such a task waits for.
-    if (!cluster.rules_of(made).every_agent || task.home != kNowhere) tasks.push_back(made);
+    if (!cluster.rules_of(created).every_agent || task.home != kNowhere) tasks.push_back(created);
   }
-  place(cluster, tasks, {.preempt = true, .tolerated = UINT64_MAX});
+  place(cluster, tasks, {.preempt = true, .unplaced_max = UINT64_MAX});
   return static_cast<std::uint64_t>(std::ranges::count_if(
       tasks, [&](std::uint32_t task) { return cluster.agent_of(task) != kNowhere; }));
 }
@@ -381,8 +381,8 @@ std::vector<std::uint32_t> unplaced_tasks(const Moves& moves) {
   return tasks;
 }
 
-std::vector<ObstacleCount> obstacles_of(const Arrangement& cluster, const Moves& moves,
-                                        const Move& move) {
+std::vector<UnfitCount> unfit_reasons_of(const Arrangement& cluster, const Moves& moves,
+                                         const Move& move) {
   const std::string why(move.why);
   if (move.to != kNowhere) return {};
   if (why == "not-replaced") {
@@ -403,10 +403,10 @@ std::vector<ObstacleCount> obstacles_of(const Arrangement& cluster, const Moves&
                                                : " is used up by tasks without a place")}};
   }
   const std::uint32_t shape = cluster.shape_of(move.task);
-  const auto found = moves.obstacles.find(shape);
+  const auto found = moves.unfit_reasons.find(shape);
   const std::uint32_t home = cluster.home_of(move.task);
-  return found != moves.obstacles.end() && home == kNowhere ? found->second
-                                                            : obstacles_to(cluster, shape, home);
+  return found != moves.unfit_reasons.end() && home == kNowhere ? found->second
+                                                                : count_unfit(cluster, shape, home);
 }
 
 }  // namespace meseta::planning

@@ -43,7 +43,7 @@ struct Moves {
   // The number of tasks that end with their agent. These tasks have no move.
   std::uint64_t ended = 0;
   // For each unplaced shape, what blocks it after all moves have been made.
-  std::map<std::uint32_t, std::vector<ObstacleCount>> obstacles;
+  std::map<std::uint32_t, std::vector<UnfitCount>> unfit_reasons;
 };
 
 struct MoveOptions {
@@ -53,7 +53,7 @@ struct MoveOptions {
   // for each unplaced shape.
   bool explain = false;
   // If at most this many tasks stay unplaced, no other order is tried.
-  std::uint64_t tolerated = 0;
+  std::uint64_t unplaced_max = 0;
   // Used only by lose(). If true, the agents are removed. If false, they still count for `spread`,
   // as failed nodes do in Kubernetes.
   bool gone = false;
@@ -87,8 +87,8 @@ std::uint64_t place_waiting(Arrangement& cluster);
 
 [[nodiscard]] std::vector<std::uint32_t> unplaced_tasks(const Moves& moves);
 // Returns what blocks the task of an unplaced `move`: either its budgets, or the obstacles for its
-// shape in Moves::obstacles.
-[[nodiscard]] std::vector<ObstacleCount> obstacles_of(const Arrangement& cluster,
-                                                      const Moves& moves, const Move& move);
+// shape in Moves::unfit_reasons.
+[[nodiscard]] std::vector<UnfitCount> unfit_reasons_of(const Arrangement& cluster,
+                                                       const Moves& moves, const Move& move);
 
 }  // namespace meseta::planning

@@ -13,18 +13,17 @@ namespace meseta::planning {
 namespace {
 
 // The names and the descriptions of resource shortages, in the order of FreeTree::Amounts.
-constexpr std::array<std::string_view, 5> kLacks{"no-cpus", "no-mem", "no-disk", "no-gpu-card",
-                                                 "no-gpu-card"};
-constexpr std::array<std::string_view, 5> kLackTexts{
+constexpr std::array<std::string_view, 5> kShortageNames{"no-cpus", "no-mem", "no-disk",
+                                                         "no-gpu-card", "no-gpu-card"};
+constexpr std::array<std::string_view, 5> kShortageTexts{
     "too few cpus", "too little mem", "too little disk", "too few gpus", "too few gpus"};
 constexpr std::array<std::string_view, 3> kQuotaReasons{"max-offer", "quota-limit",
                                                         "quota-guarantee"};
 
 // Counts agents by their first obstacle. The description of each obstacle is built only once.
-class ObstacleTally {
+class UnfitTally {
  public:
-  ObstacleTally(const Arrangement& cluster, std::uint32_t shape,
-                std::vector<ObstacleCount> known = {})
+  UnfitTally(const Arrangement& cluster, std::uint32_t shape, std::vector<UnfitCount> known = {})
       : cluster_(cluster),
         shape_(shape),
         wanted_(cluster.state().shapes[shape]),
@@ -37,11 +36,11 @@ class ObstacleTally {
       count(*violation, agent);
     } else if (!cluster_.state().suits(wanted_, agent)) {
       add("no-agent", "wrong GPU model, or not offered to the task's framework");
-    } else if (const auto taken = cluster_.cut(shape_, agent)) {
-      const std::string_view quota = cluster_.forbids(shape_, *taken);
+    } else if (const auto taken = cluster_.resources_for(shape_, agent)) {
+      const std::string_view quota = cluster_.exceeded_limit(shape_, *taken);
       if (!quota.empty()) add(quota, limit_in_words(std::string(quota)));
     } else {
-      count_lack(agent);
+      count_shortage(agent);
     }
   }
 
@@ -58,8 +57,8 @@ class ObstacleTally {
     }
   }
 
-  [[nodiscard]] std::vector<ObstacleCount> sorted() && {
-    std::ranges::stable_sort(found_, std::greater<>(), &ObstacleCount::agents);
+  [[nodiscard]] std::vector<UnfitCount> sorted() && {
+    std::ranges::stable_sort(found_, std::greater<>(), &UnfitCount::agents);
     return std::move(found_);
   }
 
@@ -72,12 +71,12 @@ class ObstacleTally {
     return at;
   }
 
-  void count_lack(std::uint32_t agent) {
+  void count_shortage(std::uint32_t agent) {
     const Resources free = cluster_.usable(agent, cluster_.state().tenants[wanted_.tenant].role);
     const FreeTree::Amounts has = FreeTree::amounts_of(free);
     for (std::size_t i = 0; i < has.size(); ++i) {
       if (has[i] >= needs_[i]) continue;
-      add(kLacks[i], kLackTexts[i]);
+      add(kShortageNames[i], kShortageTexts[i]);
       return;
     }
     std::string name = wanted_.needs.cards > 0 ? "gpus" : "ports";
@@ -85,7 +84,7 @@ class ObstacleTally {
       if (need.name.is(KnownName::Gpus) || free.to_unreserved().contains(Resources(need))) return;
       name = need.name.view();
     });
-    name == "gpus" ? add(kLacks.back(), kLackTexts.back())
+    name == "gpus" ? add(kShortageNames.back(), kShortageTexts.back())
                    : add("no-resource", "not enough " + name);
   }
 
@@ -93,61 +92,60 @@ class ObstacleTally {
   std::uint32_t shape_;
   const ClusterState::Shape& wanted_;
   FreeTree::Amounts needs_;
-  std::vector<ObstacleCount> found_;
+  std::vector<UnfitCount> found_;
   std::map<std::pair<placement::RuleViolation, std::uint32_t>, std::size_t> violations_;
 };
 
 std::string_view reason_without_rules(Arrangement& cluster, std::uint32_t shape) {
   if (const std::string_view quota = cluster.finder().refusal(shape); !quota.empty()) return quota;
   const FreeTree::Amounts most = cluster.finder().largest(shape);
-  for (std::size_t i = 0; i < kLacks.size(); ++i) {
-    if (most[i] < cluster.finder().traits(shape).needs[i]) return kLacks[i];
+  for (std::size_t i = 0; i < kShortageNames.size(); ++i) {
+    if (most[i] < cluster.finder().traits(shape).needs[i]) return kShortageNames[i];
   }
   return "no-agent";
 }
 
 }  // namespace
 
-std::vector<ObstacleCount> ObstacleCounter::count(std::uint32_t shape) {
+std::vector<UnfitCount> UnfitCounter::count(std::uint32_t shape) {
   const std::uint32_t kind = cluster_.state().shapes[shape].kind;
   const auto [found, added] = filters_.try_emplace(cluster_.rule_index().filter_of(kind));
   Filtered& filtered = found->second;
   if (added) {
-    ObstacleTally lasting(cluster_, shape);
+    UnfitTally lasting(cluster_, shape);
     for (std::uint32_t agent = 0; agent < cluster_.state().agents.size(); ++agent) {
-      if (!cluster_.open(agent)) continue;
+      if (!cluster_.is_open(agent)) continue;
       const auto violation = cluster_.rule_index().static_violation(kind, agent);
       violation ? lasting.count(*violation, agent) : filtered.agents.push_back(agent);
     }
-    filtered.obstacles = std::move(lasting).sorted();
+    filtered.unfit_reasons = std::move(lasting).sorted();
   }
-  ObstacleTally tally(cluster_, shape, filtered.obstacles);
+  UnfitTally tally(cluster_, shape, filtered.unfit_reasons);
   for (const std::uint32_t agent : filtered.agents) tally.count(agent);
   return std::move(tally).sorted();
 }
 
-std::vector<ObstacleCount> obstacles_to(const Arrangement& cluster, std::uint32_t shape,
-                                        std::uint32_t only) {
-  if (only == kNowhere) return ObstacleCounter(cluster).count(shape);
-  ObstacleTally tally(cluster, shape);
-  if (cluster.open(only)) tally.count(only);
+std::vector<UnfitCount> count_unfit(const Arrangement& cluster, std::uint32_t shape,
+                                    std::uint32_t only) {
+  if (only == kNowhere) return UnfitCounter(cluster).count(shape);
+  UnfitTally tally(cluster, shape);
+  if (cluster.is_open(only)) tally.count(only);
   return std::move(tally).sorted();
 }
 
 std::string_view reason_of(Arrangement& cluster, std::uint32_t shape,
-                           const std::vector<ObstacleCount>& obstacles) {
+                           const std::vector<UnfitCount>& reasons) {
   if (!cluster.has_rules()) return reason_without_rules(cluster, shape);
   const auto has = [&](std::string_view rule) {
-    return std::ranges::any_of(obstacles,
-                               [&](const ObstacleCount& one) { return one.rule == rule; });
+    return std::ranges::any_of(reasons, [&](const UnfitCount& one) { return one.rule == rule; });
   };
   for (const std::string_view quota : kQuotaReasons) {
     if (has(quota)) return quota;
   }
-  for (const ObstacleCount& one : obstacles) {
+  for (const UnfitCount& one : reasons) {
     if (one.rule == "no-resource") return "no-resource";
-    const auto* const lack = std::find(kLacks.begin(), kLacks.end(), one.rule);
-    if (lack != kLacks.end()) return *lack;
+    const auto* const lack = std::find(kShortageNames.begin(), kShortageNames.end(), one.rule);
+    if (lack != kShortageNames.end()) return *lack;
   }
   for (auto rule = static_cast<int>(placement::Rule::Affinity); rule > 0; --rule) {
     const std::string_view name = name_of(static_cast<placement::Rule>(rule));
@@ -170,18 +168,18 @@ std::string limit_in_words(const std::string& limit) {
   return limit;
 }
 
-std::string obstacles_text(const std::vector<ObstacleCount>& obstacles) {
+std::string unfit_text(const std::vector<UnfitCount>& reasons) {
   std::string text;
-  for (const ObstacleCount& one : obstacles) {
+  for (const UnfitCount& one : reasons) {
     text += (text.empty() ? "" : ", ") + one.text;
     if (one.agents > 0) text += " (" + counted(one.agents, "agent") + ")";
   }
   return text.empty() ? "no agent takes tasks" : text;
 }
 
-void write_obstacles(JsonWriter& json, const std::vector<ObstacleCount>& obstacles) {
+void write_unfit_reasons(JsonWriter& json, const std::vector<UnfitCount>& reasons) {
   json.open_array(JsonWriter::Shape::Flat);
-  for (const ObstacleCount& one : obstacles) {
+  for (const UnfitCount& one : reasons) {
     json.open_object(JsonWriter::Shape::Flat);
     json.key("rule").text(one.rule);
     json.key("text").text(one.text);

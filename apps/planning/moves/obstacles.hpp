@@ -1,4 +1,4 @@
-// An ObstacleCount describes a rule or a lack of resources that keeps a task off some agents, and
+// An UnfitCount describes a rule or a lack of resources that keeps a task off some agents, and
 // counts those agents.
 #pragma once
 
@@ -13,7 +13,7 @@
 
 namespace meseta::planning {
 
-struct ObstacleCount {
+struct UnfitCount {
   std::string rule;  // The obstacle's short name, such as `taint` or `no-cpus`.
   // A description for users, such as `taint gpu=true:NoSchedule` or `too few cpus`.
   std::string text;
@@ -30,22 +30,21 @@ struct ObstacleCount {
 // Returns the obstacles that keep `shape` off the open agents, with the most common obstacle first.
 // Each agent is counted only for its first obstacle, and rules are checked before resources. If
 // `only` is given, only that agent is counted.
-[[nodiscard]] std::vector<ObstacleCount> obstacles_to(const Arrangement& cluster,
-                                                      std::uint32_t shape,
-                                                      std::uint32_t only = kNowhere);
+[[nodiscard]] std::vector<UnfitCount> count_unfit(const Arrangement& cluster, std::uint32_t shape,
+                                                  std::uint32_t only = kNowhere);
 
-// Computes the same result as obstacles_to(), but is faster for many shapes. The cluster must not
+// Computes the same result as count_unfit(), but is faster for many shapes. The cluster must not
 // change while the counter is in use.
-class ObstacleCounter {
+class UnfitCounter {
  public:
-  explicit ObstacleCounter(const Arrangement& cluster) : cluster_(cluster) {}
+  explicit UnfitCounter(const Arrangement& cluster) : cluster_(cluster) {}
 
-  [[nodiscard]] std::vector<ObstacleCount> count(std::uint32_t shape);
+  [[nodiscard]] std::vector<UnfitCount> count(std::uint32_t shape);
 
  private:
   struct Filtered {
     // The obstacles that do not depend on other tasks, and so never change.
-    std::vector<ObstacleCount> obstacles;
+    std::vector<UnfitCount> unfit_reasons;
     std::vector<std::uint32_t> agents;  // The open agents that have no such permanent obstacle.
   };
 
@@ -56,13 +55,13 @@ class ObstacleCounter {
 // Summarizes the obstacles in one short name. The name is the obstacle of the agents that come
 // closest to admitting the task, or the resource that all agents lack.
 [[nodiscard]] std::string_view reason_of(Arrangement& cluster, std::uint32_t shape,
-                                         const std::vector<ObstacleCount>& obstacles);
+                                         const std::vector<UnfitCount>& reasons);
 
 // Returns a phrase for the name of a limit, such as `the quota limit of the role` for
 // `quota-limit`.
 [[nodiscard]] std::string limit_in_words(const std::string& limit);
 // Formats the obstacles as in `taint gpu=true:NoSchedule (3 agents), too few cpus (1 agent)`.
-[[nodiscard]] std::string obstacles_text(const std::vector<ObstacleCount>& obstacles);
-void write_obstacles(JsonWriter& json, const std::vector<ObstacleCount>& obstacles);
+[[nodiscard]] std::string unfit_text(const std::vector<UnfitCount>& reasons);
+void write_unfit_reasons(JsonWriter& json, const std::vector<UnfitCount>& reasons);
 
 }  // namespace meseta::planning

@@ -90,35 +90,35 @@ void PreferenceScores::count(std::uint32_t kind, std::uint32_t agent, int change
   if (one->tasks == 0) all.erase(one);
 }
 
-const PreferenceScores::Lasting& PreferenceScores::lasting_of(std::uint32_t kind) {
+const PreferenceScores::StaticScores& PreferenceScores::static_scores_of(std::uint32_t kind) {
   const placement::Layout& layout = index_.layout();
   const placement::Rules& rules = layout.kinds[kind];
   std::string key;
   Encoder(key).encode(rules.prefers.agents);
   Encoder(key).encode(rules.tolerations);
-  const auto [found, added] = lasting_.try_emplace(std::move(key));
-  Lasting& made = found->second;
+  const auto [found, added] = static_scores_.try_emplace(std::move(key));
+  StaticScores& scores = found->second;
   for (std::uint32_t agent = 0; added && agent < layout.agents.size(); ++agent) {
     const auto add = [&](std::vector<std::int32_t>& values, std::int64_t amount) {
       values.resize(layout.agents.size());
       values[agent] += static_cast<std::int32_t>(amount);
     };
     for (const placement::PreferredAgents& term : rules.prefers.agents) {
-      if (index_.selects(term.all, agent)) add(made.affinity, term.weight);
+      if (index_.selects(term.all, agent)) add(scores.affinity, term.weight);
     }
     for (const auto& taint : layout.classes[layout.agents[agent].class_index].terms.taints) {
       if (taint.effect == placement::Effect::PreferNoSchedule && !tolerates(rules, taint))
-        add(made.taints, 1);
+        add(scores.taints, 1);
     }
   }
-  return made;
+  return scores;
 }
 
 void PreferenceScores::add_to(std::span<ScoredAgent> candidates, std::uint32_t kind) {
   Kind& of = kinds_[kind];
-  if (of.lasting == nullptr) of.lasting = &lasting_of(kind);
-  add_shares(candidates, of.lasting->affinity, kPreferenceWeight);
-  add_shares(candidates, of.lasting->taints, -kTaintWeight);
+  if (of.static_scores == nullptr) of.static_scores = &static_scores_of(kind);
+  add_shares(candidates, of.static_scores->affinity, kPreferenceWeight);
+  add_shares(candidates, of.static_scores->taints, -kTaintWeight);
   if (!of.neighbours.empty()) score_neighbours(candidates, of);
   if (!of.spread.empty()) score_spread(candidates, kind);
 }
@@ -138,7 +138,7 @@ void PreferenceScores::score_neighbours(std::span<ScoredAgent> candidates, const
   for (const auto& [per, neighbours] : kind.neighbours) {
     const std::vector<std::uint32_t>& place_of = cluster_.finder().places(per).of_agent;
     for (const Neighbour& other : neighbours) {
-      looks_ += kinds_[other.kind].present.size();
+      work_ += kinds_[other.kind].present.size();
       for (const Presence& one : kinds_[other.kind].present) {
         if (place_of[one.agent] != 0) add_to_place(place_of[one.agent], other.weight * one.tasks);
       }
@@ -188,7 +188,7 @@ void PreferenceScores::add_crowding(std::span<const ScoredAgent> candidates, std
   const bool all_count = one.places->single || (rules.constraints.empty() && rules.any_of.empty() &&
                                                 rules.prefers.spread.empty());
   for (const std::uint32_t other : *one.kinds) {
-    looks_ += kinds_[other].present.size();
+    work_ += kinds_[other].present.size();
     for (const Presence& there : kinds_[other].present) {
       if (all_count ||
           (index_.counts_for(*one.rule, kind, there.agent) && !lacks_a_place(kind, there.agent)))

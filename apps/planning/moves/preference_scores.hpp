@@ -34,7 +34,7 @@ class PreferenceScores {
   void add_to(std::span<ScoredAgent> candidates, std::uint32_t kind);
   // Returns the work done so far, where examining the tasks of one kind on one agent counts as one
   // unit.
-  [[nodiscard]] std::uint64_t looks() const { return looks_; }
+  [[nodiscard]] std::uint64_t work() const { return work_; }
 
  private:
   using Places = AgentFinder::Places;
@@ -56,7 +56,7 @@ class PreferenceScores {
   // The values that do not depend on other tasks, indexed by agent: the weight of the matching node
   // affinities, and the number of untolerated PreferNoSchedule taints. An empty vector means 0 for
   // all agents.
-  struct Lasting {
+  struct StaticScores {
     std::vector<std::int32_t> affinity;
     std::vector<std::int32_t> taints;
   };
@@ -66,13 +66,14 @@ class PreferenceScores {
     // The kinds that attract or repel this kind, keyed by the property that defines the places.
     std::map<std::string, std::vector<Neighbour>> neighbours;
     std::vector<Spread> spread;
-    const Lasting* lasting = nullptr;  // Null until lasting_of() has computed the values.
+    const StaticScores* static_scores =
+        nullptr;  // Null until static_scores_of() has computed the values.
   };
 
   void add_neighbours(std::uint32_t kind);
   void add_spread(std::uint32_t kind);
   [[nodiscard]] const std::vector<std::uint32_t>& selected(const placement::Selector& selector);
-  [[nodiscard]] const Lasting& lasting_of(std::uint32_t kind);
+  [[nodiscard]] const StaticScores& static_scores_of(std::uint32_t kind);
   void score_neighbours(std::span<ScoredAgent> candidates, const Kind& kind);
   void score_spread(std::span<ScoredAgent> candidates, std::uint32_t kind);
   [[nodiscard]] std::size_t places_among(std::span<const ScoredAgent> candidates,
@@ -88,9 +89,9 @@ class PreferenceScores {
   std::map<placement::Selector, std::vector<std::uint32_t>> selected_;
   // The kinds that have identical labels, keyed by their encoded labels.
   std::map<std::string, std::vector<std::uint32_t>> siblings_;
-  // The results of lasting_of(), keyed by the encoded node affinities and tolerations.
-  std::map<std::string, Lasting> lasting_;
-  std::uint64_t looks_ = 0;
+  // The results of static_scores_of(), keyed by the encoded node affinities and tolerations.
+  std::map<std::string, StaticScores> static_scores_;
+  std::uint64_t work_ = 0;
   // The remaining fields are scratch space for the current call of add_to().
   std::vector<std::int64_t> by_place_;
   std::vector<std::uint32_t> used_places_;

@@ -30,12 +30,12 @@ struct RollingWorkload {
       }
       if (placed == fresh.size()) break;
       const std::uint32_t shape = cluster.shape_of(fresh[placed]);
-      VictimChoice::Victims room{
+      VictimChoice::Victims target{
           scheduler != nullptr ? scheduler->choose(fresh[placed]) : cluster.find(shape), {}};
-      if (room.agent == kNowhere) room = choice.make_room(shape);
-      if (room.agent == kNowhere) break;
-      victims += room.tasks.size();
-      cluster.put_admitted(fresh[placed++], room.agent);
+      if (target.agent == kNowhere) target = choice.make_room(shape);
+      if (target.agent == kNowhere) break;
+      victims += target.tasks.size();
+      cluster.put_admitted(fresh[placed++], target.agent);
     }
     return before != std::pair(old.size(), placed);
   }
@@ -43,13 +43,13 @@ struct RollingWorkload {
 
 using RollingWorkloads = std::map<std::uint32_t, RollingWorkload>;
 
-RollingWorkloads bring_back_old_tasks(ClusterState& state, const AddedWorkloads& added) {
+RollingWorkloads restore_old_tasks(ClusterState& state, const AddedWorkloads& added) {
   RollingWorkloads rolling;
   for (const auto& [workload, overlap] : added.overlaps) {
     rolling[workload].running_min = overlap.running_min;
     for (const ClusterState::Task& task : overlap.old) {
       rolling[workload].old.push_back(static_cast<std::uint32_t>(state.tasks.size()));
-      state.seat(state.tasks.emplace_back(task));
+      state.allocate(state.tasks.emplace_back(task));
     }
   }
   return rolling;
@@ -75,7 +75,7 @@ RollingUpdate roll_in_turns(Arrangement& cluster, const AddedWorkloads& added,
   // placement has failed, and the caller has found a better order.
   for (const auto& [workload, one] : rolling) {
     if (one.old.empty()) continue;
-    update.stalled[workload] = obstacles_to(cluster, cluster.shape_of(one.fresh[one.placed]));
+    update.stalled[workload] = count_unfit(cluster, cluster.shape_of(one.fresh[one.placed]));
   }
   return update;
 }
@@ -85,7 +85,7 @@ RollingUpdate roll_in_turns(Arrangement& cluster, const AddedWorkloads& added,
 RollingUpdate roll_out(const ClusterState& state, const AddedWorkloads& added) {
   if (added.overlaps.empty()) return {};
   ClusterState both = state;
-  const RollingWorkloads rolling = bring_back_old_tasks(both, added);
+  const RollingWorkloads rolling = restore_old_tasks(both, added);
   Arrangement cluster(both);
   const bool side_by_side = place(cluster, added.tasks).unplaced == 0;
   cluster.roll_back(0);
@@ -105,7 +105,7 @@ std::vector<RollingUpdate> roll_out(const ClusterState& state, const AddedWorklo
                                     const SchedulerSeeds& seeds) {
   if (added.overlaps.empty()) return std::vector<RollingUpdate>(*seeds.count);
   ClusterState both = state;
-  const RollingWorkloads rolling = bring_back_old_tasks(both, added);
+  const RollingWorkloads rolling = restore_old_tasks(both, added);
   Arrangement cluster(both);
   KubeScheduler scheduler(cluster);
   std::vector<RollingUpdate> updates;

@@ -14,7 +14,7 @@
 namespace meseta::planning {
 
 struct RollingUpdate {
-  std::map<std::uint32_t, std::vector<ObstacleCount>>
+  std::map<std::uint32_t, std::vector<UnfitCount>>
       stalled;  // For each stalled workload, what blocks its next new task.
   std::uint64_t victims = 0;
   // True if it is proved that old tasks cannot block a new task, whichever agents a scheduler

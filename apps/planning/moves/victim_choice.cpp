@@ -14,7 +14,7 @@ std::vector<std::uint32_t> possible_victims(const Arrangement& cluster, std::uin
                                             std::uint32_t agent) {
   const ClusterState& state = cluster.state();
   const ClusterState::Shape& wanted = state.shapes[shape];
-  const master::Loan loan(cluster.books().quotas(), lender_for(cluster, shape));
+  const master::Loan loan(cluster.quota_ledger().quotas(), lender_for(cluster, shape));
   std::vector<std::uint32_t> tasks;
   for (const std::uint32_t task : cluster.tasks_on(agent)) {
     const ClusterState::Shape& other = state.shapes[cluster.shape_of(task)];
@@ -91,7 +91,7 @@ VictimChoice::Victims VictimChoice::make_room(std::uint32_t shape, std::uint32_t
       std::optional<Candidate> one = candidate(shape, agent);
       if (!one) return false;
       if (seen == 0 || one->harm < best.harm) best = *std::move(one);
-    } else if (auto one = master_.on(shape, agent, seen == 0 ? nullptr : &cost)) {
+    } else if (auto one = master_.find_on_agent(shape, agent, seen == 0 ? nullptr : &cost)) {
       best.victims = {agent, std::move(one->tasks)};
       cost = std::move(one->cost);
     } else if (seen == 0) {

@@ -41,7 +41,7 @@ bool is_named_after(const std::string& kind, std::string_view rest) {
 
 // Returns true if a task with a truncated name can belong to `workload`. `base` is the task's name
 // without its random suffix.
-bool is_cut_from(const WantedWorkload& workload, std::string_view base) {
+bool is_truncated_name_of(const WantedWorkload& workload, std::string_view base) {
   const std::string& kind = workload.kind;
   const bool hashed = kind == "Deployment" || kind == "Rollout";
   if (!hashed && kind != "DaemonSet" && !kind.starts_with("Replica")) return false;
@@ -78,7 +78,7 @@ class WorkloadAdder {
             workload.role != state_.tenants[shape.tenant].role) {
           continue;
         }
-        return give(task, one->second);
+        return add_replaced(task, one->second);
       }
     }
     if (name.size() <= kGeneratedBaseMax ||
@@ -91,14 +91,14 @@ class WorkloadAdder {
     for (std::uint32_t i = 0; i < workloads_.size(); ++i) {
       const WantedWorkload& workload = workloads_[i];
       if (workload.role == state_.tenants[shape.tenant].role &&
-          is_cut_from(workload, name.substr(0, kGeneratedBaseMax)) &&
+          is_truncated_name_of(workload, name.substr(0, kGeneratedBaseMax)) &&
           std::ranges::all_of(workload.selected, has_label))
-        return give(task, i);
+        return add_replaced(task, i);
     }
     return false;
   }
 
-  bool give(const ClusterState::Task& task, std::uint32_t workload) {
+  bool add_replaced(const ClusterState::Task& task, std::uint32_t workload) {
     old_[workload].push_back(task);
     added_.replaced.push_back(task.name);
     return true;
@@ -113,7 +113,7 @@ class WorkloadAdder {
       return true;
     });
     for (ClusterState::Task& task : state_.tasks) {
-      if (task.agent != kNowhere && changed[task.agent]) state_.seat(task);
+      if (task.agent != kNowhere && changed[task.agent]) state_.allocate(task);
     }
     state_.waiting -= std::erase_if(state_.pending, [&](const auto& task) { return claim(task); });
   }
@@ -122,7 +122,7 @@ class WorkloadAdder {
     ClusterState::Shape shape{.needs = workload.needs,
                               .tenant = state_.tenant_of(nullptr, workload.role),
                               .kind = state_.add_kind(std::move(rules))};
-    state_.rank(shape, nullptr, workload.needs.priority);
+    state_.set_priority(shape, nullptr, workload.needs.priority);
     return state_.shape_of(std::move(shape));
   }
 

@@ -132,8 +132,8 @@ std::uint32_t ClusterState::shape_of(Shape shape) {
 
 // In a cluster imported from Kubernetes, every pod can preempt unless its own rules forbid it, and
 // a namespace does not limit the priority.
-void ClusterState::rank(Shape& shape, const FrameworkSpec* framework,
-                        std::optional<Priority> own) const {
+void ClusterState::set_priority(Shape& shape, const FrameworkSpec* framework,
+                                std::optional<Priority> own) const {
   if (!scenario.policy.preemption.enabled) return;
   const bool pod = scenario.imported_from == "kubernetes";
   const RolePriorities& role = tenants[shape.tenant].priorities;
@@ -196,7 +196,7 @@ std::optional<Resources> ClusterState::take(std::uint32_t shape, Resources& free
   return copy;
 }
 
-void ClusterState::seat(Task& task) {
+void ClusterState::allocate(Task& task) {
   Host& host = agents[task.agent];
   const std::uint32_t shape = task.runs_as == kNowhere ? task.shape : task.runs_as;
   if (auto copy = take(shape, host.free)) {

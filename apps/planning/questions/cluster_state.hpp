@@ -87,7 +87,8 @@ struct ClusterState {
   std::uint32_t shape_of(Shape shape);
   // Sets `shape.priority` and `shape.preempts`. `shape.tenant` and `shape.kind` must already be
   // set. `own` is the priority that the task itself requests, if any.
-  void rank(Shape& shape, const FrameworkSpec* framework, std::optional<Priority> own) const;
+  void set_priority(Shape& shape, const FrameworkSpec* framework,
+                    std::optional<Priority> own) const;
 
   // add_kind() adds a set of placement rules, and add_spare() adds a spare agent of a class. Each
   // returns the index of the new entry.
@@ -105,7 +106,7 @@ struct ClusterState {
   std::optional<Resources> take(std::uint32_t shape, Resources& free) const;
   // Allocates the task's resources on `task.agent`. If the agent has too little, the task still
   // runs there, and the agent is marked as overcommitted.
-  void seat(Task& task);
+  void allocate(Task& task);
   // Fills `away_max` and each task's `group`, which limit how many tasks can be preempted. The
   // limits come from the `away_max` of frameworks and the `at_least` of services.
   void form_groups();

@@ -28,10 +28,10 @@ Estimate Estimate::of(std::span<const double> values) {
 }
 
 Estimate Estimate::of_outcomes(std::vector<double> values) {
-  Estimate made = of(values);
+  Estimate estimate = of(values);
   std::ranges::sort(values);
-  made.likely = values[values.size() / 2];
-  return made;
+  estimate.likely = values[values.size() / 2];
+  return estimate;
 }
 
 std::string Estimate::text() const {

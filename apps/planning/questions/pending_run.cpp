@@ -16,7 +16,7 @@ namespace {
 // cluster it might not have received an offer yet.
 constexpr Duration kWithdrawalGrace = seconds(1);
 
-bool waits_in_vain(const Census::Wait& wait) {
+bool is_unplaceable(const Census::Wait& wait) {
   const std::string why = main_reason(wait.obstacles);
   return why == to_string(Obstacle::TooLarge) || why == to_string(Obstacle::WrongModel) ||
          why == to_string(Obstacle::RuledOut);
@@ -29,7 +29,7 @@ class LateCensus final : public Census {
 
   World* world = nullptr;
   std::uint64_t late = 0;
-  std::uint64_t hopeless = 0;
+  std::uint64_t unplaceable = 0;
 
  private:
   void add_late() {
@@ -42,7 +42,7 @@ class LateCensus final : public Census {
     if (waited > kWithdrawalGrace) add_late();
   }
   void on_wait(const Wait& wait) override {
-    if (!wait.launched && wait.waited > kWithdrawalGrace && waits_in_vain(wait)) ++hopeless;
+    if (!wait.launched && wait.waited > kWithdrawalGrace && is_unplaceable(wait)) ++unplaceable;
   }
 
   const PendingOptions& options_;
@@ -50,7 +50,7 @@ class LateCensus final : public Census {
 
 PendingRun pending_so_far(const World& world, const LateCensus& census,
                           const PendingOptions& options) {
-  PendingRun run{census.total().submitted, census.late, census.hopeless, {}};
+  PendingRun run{census.total().submitted, census.late, census.unplaceable, {}};
   Duration patience = options.wait;
   if (world.over()) patience = std::min(patience, Duration{(world.end() - world.start()).ns / 2});
   const auto add_waiting = [&](Duration waited, bool hopeless) {
@@ -68,7 +68,7 @@ PendingRun pending_so_far(const World& world, const LateCensus& census,
       }
     } else if (const auto* const follower = dynamic_cast<const LoadFollower*>(world.policy(i))) {
       for (const Census::Wait& wait : follower->waiting(world.end())) {
-        add_waiting(wait.waited, waits_in_vain(wait));
+        add_waiting(wait.waited, is_unplaceable(wait));
       }
     } else if (world.over()) {
       const std::uint64_t wanted = options.whole != nullptr ? options.whole->served[i] : 0;

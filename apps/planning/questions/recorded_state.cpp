@@ -75,7 +75,7 @@ void prefetch_job(const std::vector<TraceJob>& jobs, const std::vector<std::uint
 }
 
 void use_replacements(ClusterState& state) {
-  const auto stays = [](const Resource& one) {
+  const auto is_kept = [](const Resource& one) {
     return !one.name.is(KnownName::Cpus) && !one.name.is(KnownName::Mem) &&
            !one.name.is(KnownName::Disk);
   };
@@ -84,7 +84,7 @@ void use_replacements(ClusterState& state) {
     const std::string& text = state.rules(state.shapes[index].kind).replacement;
     if (text.empty()) continue;
     ClusterState::Shape shape = state.shapes[index];
-    shape.needs.resources = shape.needs.resources.filter(stays) + unwrap(parse_resources(text));
+    shape.needs.resources = shape.needs.resources.filter(is_kept) + unwrap(parse_resources(text));
     replacements[index] = state.shape_of(std::move(shape));
   }
   for (ClusterState::Task& task : state.tasks) {
@@ -142,10 +142,10 @@ ClusterState recorded_state(const Scenario& scenario) {
       if (waits) state.waiting += job.tasks;
       if (waits && state.pending.size() + job.tasks > kPendingTasksMax) continue;
       const auto make = [&] {
-        ClusterState::Shape made = shape_of_job(job, tenant);
-        made.kind = kinds.kind(spec, job.rules);
-        state.rank(made, &spec, job.priority);
-        return made;
+        ClusterState::Shape job_shape = shape_of_job(job, tenant);
+        job_shape.kind = kinds.kind(spec, job.rules);
+        state.set_priority(job_shape, &spec, job.priority);
+        return job_shape;
       };
       // The shapes of waiting tasks are collected in `later` and get their indices at the end, so
       // that waiting tasks do not affect the order of the running tasks' shapes.
@@ -163,7 +163,7 @@ ClusterState recorded_state(const Scenario& scenario) {
                          .framework = framework,
                          .shape = shape,
                          .agent = waits ? kNowhere : agent->second});
-        if (!waits) state.seat(tasks.back());
+        if (!waits) state.allocate(tasks.back());
       }
     }
   }

@@ -142,7 +142,7 @@ void add_launches(std::vector<RunningTasks::Launch> launches, const World& world
       }
     });
     terms.complete(shape, *spec, launch.name, launch.agent);
-    state.rank(shape, spec, launch.priority);
+    state.set_priority(shape, spec, launch.priority);
     if (shape.needs.cards > 0 && held.gpus().milli % shape.needs.cards != 0) shape.needs.cards = 0;
     // A service reserves resources for its persistent data, and the agents in `state` do not show
     // these reservations. So `host.free` may not contain what the task holds.

@@ -39,7 +39,7 @@ Result<std::optional<std::int64_t>> SizeSearch::run() {
   return *found > last ? std::nullopt : std::optional(*found);
 }
 
-Result<bool> SizeSearch::passes(std::int64_t index, Demanded demanded) {
+Result<bool> SizeSearch::passes(std::int64_t index, Criterion demanded) {
   Tried& tried = tried_[index];
   std::vector<std::uint64_t> seeds(order_.begin(),
                                    order_.begin() + static_cast<std::ptrdiff_t>(demanded.seeds));
@@ -66,7 +66,7 @@ Result<bool> SizeSearch::passes(std::int64_t index, Demanded demanded) {
 }
 
 Result<void> SizeSearch::prove() {
-  const Demanded all{.seeds = order_.size(), .misses = order_.size() - needed_};
+  const Criterion all{.seeds = order_.size(), .misses = order_.size() - needed_};
   for (std::int64_t index = 0; index <= setting_.range().last(); ++index) {
     const auto good = passes(index, all);
     TRY(good);

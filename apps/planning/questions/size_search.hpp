@@ -48,13 +48,13 @@ class SizeSearch {
   [[nodiscard]] const std::map<std::int64_t, Tried>& tried() const { return tried_; }
 
  private:
-  struct Demanded {
+  struct Criterion {
     std::uint64_t seeds;  // The number of seeds to run, taken from the front of `order_`.
     // The number of seeds that may miss the goals. Testing stops when more seeds have missed.
     std::uint64_t misses;
   };
 
-  [[nodiscard]] Result<bool> passes(std::int64_t index, Demanded demanded);
+  [[nodiscard]] Result<bool> passes(std::int64_t index, Criterion demanded);
 
   const Question& question_;
   const Setting& setting_;

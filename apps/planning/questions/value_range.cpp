@@ -28,7 +28,7 @@ std::optional<std::int64_t> parse_of_kind(Kind kind, const std::string& text) {
 // Returns the default step, which is the largest round number that divides both ends of the range.
 // The written precision also counts: both `1.0` and `1.5` select steps of 0.1. For durations, the
 // step must also divide the range into at least kSpanStepsMin steps.
-std::int64_t standard_step(const ValueRange& range, const ValueRange::Texts& texts) {
+std::int64_t default_step(const ValueRange& range, const ValueRange::Texts& texts) {
   const std::int64_t common = std::gcd(range.min, range.max);
   if (range.kind == Kind::Span) {
     for (const Duration unit :
@@ -76,7 +76,7 @@ Result<ValueRange> ValueRange::parse(const Texts& texts) {
   }
   range.min = *min;
   const auto step =
-      texts.step ? parse_of_kind(range.kind, *texts.step) : standard_step(range, texts);
+      texts.step ? parse_of_kind(range.kind, *texts.step) : default_step(range, texts);
   if (!step || *step == 0) return invalid_value("--step", *texts.step, like + " above 0");
   range.step = *step;
   if (!texts.min) range.min = std::min(range.step, range.max);

@@ -215,7 +215,7 @@ FigurePage policy_figures(std::vector<ComparedRun> runs, bool jobs) {
                   .charts = policy_charts(runs, noun),
                   .tables = {policies_table(runs, jobs)},
                   .answer = policy_answer(runs, good, noun),
-                  .doubts = caveats_of(first.losses),
+                  .caveats = caveats_of(first.losses),
                   .assumptions = scenario_assumptions(first)};
   if (!first.goals.empty()) page.tables.push_back(policy_goals_table(runs));
   if (first.money.priced) page.tables.push_back(policy_money_table(runs));
@@ -227,7 +227,7 @@ FigurePage policy_figures(std::vector<ComparedRun> runs, bool jobs) {
 void ComparisonPage::add(const std::string& folder, const Recording& recording) {
   only_jobs_ = recording.layout().only_jobs;
   folders_.push_back(folder);
-  courses_.push_back(cluster_course_json(recording));
+  time_series_.push_back(cluster_course_json(recording));
   if (recording.end() <= longest_) return;
   longest_ = recording.end();
   faults_ = faults_json(recording.layout(), longest_);
@@ -247,7 +247,7 @@ std::string ComparisonPage::html(Runs runs, const std::string& command) const {
     }
     courses.push_back(page_json::object({{"name", page_json::text(label)},
                                          {"folder", page_json::text(folders_[i])},
-                                         {"cluster", courses_[i]}}));
+                                         {"cluster", time_series_[i]}}));
   }
   return html_document(page_json::object({{"kind", page_json::text("comparison")},
                                           {"page", figure_page_json(figures)},

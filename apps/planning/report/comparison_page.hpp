@@ -25,7 +25,7 @@ class ComparisonPage {
  private:
   std::vector<std::string> folders_;
   // For each run, the time series of the whole cluster as JSON for the page.
-  std::vector<std::string> courses_;
+  std::vector<std::string> time_series_;
   std::string faults_;  // The faults of the longest run as JSON for the page.
   Duration longest_{-1};
   bool only_jobs_ = false;

@@ -62,14 +62,14 @@ std::string shares_json(const Shares& shares, const std::vector<Shares::Line>& l
 
 // For each framework, the index of the chart line that includes the framework, and the index of the
 // chart line that includes its role.
-struct LinePlaces {
+struct LineIndices {
   std::vector<std::uint32_t> framework;
   std::vector<std::uint32_t> role;
 };
 
 // Returns the sampled waits as JSON. They are sorted by length, so that the page can find
 // percentiles without sorting.
-std::string waits_json(const WaitSample& sample, const LinePlaces& places) {
+std::string waits_json(const WaitSample& sample, const LineIndices& places) {
   struct Entry {
     WaitSample::Wait wait;
     std::size_t group;
@@ -132,7 +132,7 @@ std::string gantt_bars_json(const std::vector<TaskRecord>& tasks) {
         column_of(bars, kCpuMilli, [&](const auto& bar) { return cpus(bar.second.end); })}});
 }
 
-std::string gantt_json(const Recording& recording, const LinePlaces& places) {
+std::string gantt_json(const Recording& recording, const LineIndices& places) {
   const GanttSample& sample = recording.gantt();
   const RunLayout& layout = recording.layout();
   const std::vector<TaskRecord>& tasks = sample.tasks();
@@ -186,7 +186,7 @@ std::string agent_ranges_json(const std::vector<std::uint32_t>& agents) {
 
 // Returns the time series of the real cluster according to its job log, limited to the duration of
 // the run. Returns JSON null if there are no recorded jobs.
-std::string recorded_course_json(const Recording& recording, const LinePlaces& places) {
+std::string recorded_series_json(const Recording& recording, const LineIndices& places) {
   const RunLayout& layout = recording.layout();
   const Duration end = recording.end();
   if (layout.recorded.empty()) return "null";
@@ -251,7 +251,7 @@ std::string course_json(const Recording& recording) {
   const std::vector<Shares::Line> frameworks = recording.frameworks().lines();
   const std::vector<Shares::Line> roles = recording.roles().lines();
   const std::vector<std::uint32_t> role_places = recording.roles().places_in(roles);
-  LinePlaces places{.framework = recording.frameworks().places_in(frameworks)};
+  LineIndices places{.framework = recording.frameworks().places_in(frameworks)};
   for (std::uint32_t i = 0; i < places.framework.size(); ++i) {
     places.role.push_back(role_places[recording.role_of(i)]);
   }
@@ -263,7 +263,7 @@ std::string course_json(const Recording& recording) {
        {"waiting", waits_json(recording.waits(Recording::UntilLaunch), places)},
        {"latency", waits_json(recording.waits(Recording::UntilRunning), places)},
        {"jobWaiting", waits_json(recording.waits(Recording::OfJobs), places)},
-       {"recorded", recorded_course_json(recording, places)},
+       {"recorded", recorded_series_json(recording, places)},
        {"heatMap", heat_map_json(recording)},
        {"gantt", gantt_json(recording, places)}});
 }

@@ -66,7 +66,7 @@ std::string pictured_agent_json(const AgentPicture::Agent& agent) {
        {"group", page_json::text(agent.group)},
        {"before", part(agent.before)},
        {"after", part(agent.after)},
-       {"fate", page_json::text(kFates.at(static_cast<std::size_t>(agent.fate)))},
+       {"fate", page_json::text(kFates.at(static_cast<std::size_t>(agent.change)))},
        {"note", page_json::text(agent.note)}});
 }
 
@@ -78,7 +78,7 @@ std::string figure_page_json(const FigurePage& page) {
                             {"answer", page_json::text(page.answer)},
                             {"facts", page_json::list(page.facts, figure_fact_json)},
                             {"summary", figure_table_json(page.summary)},
-                            {"doubts", figure_texts_json(page.doubts)},
+                            {"doubts", figure_texts_json(page.caveats)},
                             {"assumptions", figure_texts_json(page.assumptions)},
                             {"agentsTitle", page_json::text(page.agents.title)},
                             {"agentsNoun", page_json::text(page.agents.noun)},

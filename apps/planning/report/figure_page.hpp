@@ -42,7 +42,7 @@ struct PageChart {
 // AgentPicture shows how full each agent is before and after a change. The picture is readable for
 // 5 agents as well as for 5,000.
 struct AgentPicture {
-  enum class Fate : std::uint8_t { Stays, Goes, Comes };
+  enum class Change : std::uint8_t { Kept, Removed, Added };
 
   struct Agent {
     std::string name;
@@ -51,7 +51,7 @@ struct AgentPicture {
     // `before` and `after` are the utilization of the agent's most used resource, from 0 to 1.
     double before = 0;
     double after = 0;
-    Fate fate = Fate::Stays;
+    Change change = Change::Kept;
     std::string note = {};  // A tooltip for the agent, such as the reason why it must stay.
   };
 
@@ -90,7 +90,7 @@ struct FigurePage {
   std::string answer = {};  // The answer in one sentence.
   // The reasons why the answer can be wrong. The first entry is an introductory sentence, and the
   // other entries form a list.
-  std::vector<std::string> doubts = {};
+  std::vector<std::string> caveats = {};
   std::vector<std::string> assumptions = {};
   AgentPicture agents = {};
   std::vector<Fact> facts = {};

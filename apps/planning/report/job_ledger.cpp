@@ -10,20 +10,20 @@ namespace {
 
 // Returns true if the state `one` is more informative than `other`. A job gets the most informative
 // state among its tasks. For example, a lost task explains why the other tasks were killed.
-bool says_more(TaskRecord::State one, TaskRecord::State other) {
+bool is_more_informative(TaskRecord::State one, TaskRecord::State other) {
   using enum TaskRecord::State;
   constexpr std::array kOrder{Preempted, Lost,   Error,  Running,   Starting,
                               Pending,   Failed, Killed, Withdrawn, Finished};
   return std::ranges::find(kOrder, one) < std::ranges::find(kOrder, other);
 }
 
-void join_task(TaskRecord& job, const TaskRecord& task) {
+void merge_task(TaskRecord& job, const TaskRecord& task) {
   for (std::size_t i = 0; i < Usage::kNames; ++i) job.amounts[i] += task.amounts[i];
   job.agent = std::min(job.agent, task.agent);
   job.submitted = std::min(job.submitted, task.submitted);
   if (task.started && (!job.started || task.started < job.started)) job.started = task.started;
   job.ended = std::max(job.ended, task.ended);
-  if (!says_more(task.state, job.state)) return;
+  if (!is_more_informative(task.state, job.state)) return;
   job.state = task.state;
   job.preemption = task.preemption;
 }
@@ -39,23 +39,23 @@ void JobLedger::add(const TaskRecord& task, const TraceJob& job, std::uint32_t a
     record.name = Text(attempt == 0 ? job.name : job.name + "~" + std::to_string(attempt));
     record.cpus.clear();
   } else {
-    join_task(record, task);
+    merge_task(record, task);
   }
   for (const CpuSpan& span : task.cpus) {
     const std::int64_t first = layout_.agents[task.agent].first_cpu * kCpuMilli;
     record.cpus.push_back({first + span.begin, first + span.end});
   }
   if (tasks < job.tasks) return;
-  hand_over(record);
+  emit(record);
   open_.erase(entry);
 }
 
 void JobLedger::finish() {
-  for (auto& [key, attempt] : open_) hand_over(attempt.record);
+  for (auto& [key, attempt] : open_) emit(attempt.record);
   open_.clear();
 }
 
-void JobLedger::hand_over(TaskRecord& record) const {
+void JobLedger::emit(TaskRecord& record) const {
   std::sort(record.cpus.begin(), record.cpus.end(),
             [](CpuSpan a, CpuSpan b) { return a.begin < b.begin; });
   for (CpuSpan& span : record.cpus) {

@@ -34,7 +34,7 @@ class JobLedger {
     std::uint32_t tasks = 0;
   };
 
-  void hand_over(TaskRecord& record) const;
+  void emit(TaskRecord& record) const;
 
   const RunLayout& layout_;
   std::function<void(const TaskRecord&)> closed_;

@@ -57,14 +57,14 @@ void Recording::add_wait(Wait kind, std::uint32_t framework, Duration length, Du
       {.since = std::max(now - length, Duration{}), .length = length, .framework = framework});
 }
 
-void Recording::hold(const TaskRecord& task, int sign, Duration now) {
+void Recording::record_use(const TaskRecord& task, int sign, Duration now) {
   frameworks_.hold(task.framework, task.amounts, sign, now);
   roles_.hold(task.role.empty() ? role_of_[task.framework] : role_named(task.role.view()),
               task.amounts, sign, now);
 }
 
 void Recording::closed(const TaskRecord& task) {
-  if (task.agent != TaskRecord::kNoAgent) hold(task, -1, task.ended);
+  if (task.agent != TaskRecord::kNoAgent) record_use(task, -1, task.ended);
   if (!task.started) return;
   const Duration started = *task.started;
   const auto count = [&](Timeline::Gauge gauge, std::int64_t amount) {

@@ -44,7 +44,7 @@ class Recording {
   void set(Gauge gauge, Duration now, double level) { timeline_.set(gauge, now, level); }
   void set_waiting(std::uint32_t framework, std::uint64_t tasks, Duration now);
   void add_wait(Wait kind, std::uint32_t framework, Duration length, Duration now);
-  void placed(const TaskRecord& task, Duration now) { hold(task, 1, now); }
+  void placed(const TaskRecord& task, Duration now) { record_use(task, 1, now); }
   void closed(const TaskRecord& task);
   void job_closed(const TaskRecord& job);
   void close(Duration end);
@@ -61,7 +61,7 @@ class Recording {
 
  private:
   std::uint32_t role_named(std::string_view name);
-  void hold(const TaskRecord& task, int sign, Duration now);
+  void record_use(const TaskRecord& task, int sign, Duration now);
 
   RunLayout layout_;
   Duration end_;

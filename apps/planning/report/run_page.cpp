@@ -98,7 +98,7 @@ std::string run_page_html(const RunPage& page) {
                      .notes = summary_warnings(summary),
                      .tables = summary_tables(summary),
                      .answer = run_answer(summary, layout),
-                     .doubts = caveats_of(summary.losses),
+                     .caveats = caveats_of(summary.losses),
                      .assumptions = run_assumptions(summary, layout)};
   if (layout.any_jobs) put_jobs_first(summary, layout.only_jobs, figures);
   figures.notes.insert(figures.notes.begin(), page.warnings.begin(), page.warnings.end());

@@ -87,23 +87,24 @@ Duration RunRecorder::since_start(Time time) const {
 }
 
 void RunRecorder::wished(std::uint32_t framework, const Text& task, Census::Wish wish) {
-  wished_.push_back({{.framework = framework, .name = task}, wish});
+  demand_notes_.push_back({{.framework = framework, .name = task}, wish});
 }
 
 void RunRecorder::waited(Recording::Wait kind, std::uint32_t framework, Duration length) {
-  waited_.push_back({kind, framework, length});
+  wait_notes_.push_back({kind, framework, length});
 }
 
 void RunRecorder::left_unplaced(const Census::Wait& wait) {
-  wished_.push_back({{.framework = wait.framework, .name = wait.task}, std::nullopt, wait.demand});
+  demand_notes_.push_back(
+      {{.framework = wait.framework, .name = wait.task}, std::nullopt, wait.demand});
 }
 
 void RunRecorder::refused(std::uint32_t framework, const TaskInfo& task, TaskState state) {
-  refused_.push_back({framework, task, state});
+  refusal_notes_.push_back({framework, task, state});
 }
 
-void RunRecorder::take_notes(Duration now) {
-  for (const auto& [task, wish, demand] : wished_) {
+void RunRecorder::flush_notes(Duration now) {
+  for (const auto& [task, wish, demand] : demand_notes_) {
     if (wish == Census::Wish::Submitted) {
       ledger_.submit(task, now);
     } else if (wish == Census::Wish::Withdrawn) {
@@ -112,16 +113,16 @@ void RunRecorder::take_notes(Duration now) {
       describe_demand(*record, source_.cast->policy(task.framework), demand);
     }
   }
-  for (const auto& [kind, framework, length] : waited_) {
+  for (const auto& [kind, framework, length] : wait_notes_) {
     recording_.add_wait(kind, framework, length, now);
   }
-  for (const auto& [framework, task, state] : std::exchange(refused_, {})) {
+  for (const auto& [framework, task, state] : std::exchange(refusal_notes_, {})) {
     const TaskLedger::Key key{.framework = framework, .name = task.name};
     ledger_.request(key, task, now);
     ledger_.abandon(key, record_state(state), now);
   }
-  wished_.clear();
-  waited_.clear();
+  demand_notes_.clear();
+  wait_notes_.clear();
 }
 
 void RunRecorder::handled(const Handled& what, std::span<const Want> wants, Time now) {
@@ -146,7 +147,7 @@ void RunRecorder::framework_handled(std::uint32_t framework, const Event& event,
       ledger_.abandon(key, record_state(status.state), now);
     }
   }
-  take_notes(now);
+  flush_notes(now);
   for (const Want& want : wants) {
     if (want.verb != Want::Verb::Send || !want.body.is<Accept>()) continue;
     for_each_task(want.body.as<Accept>().operations, [&](const Ref<TaskInfo>& task) {
@@ -237,7 +238,7 @@ void RunRecorder::trace_counters(TraceEvents& trace) const {
 
 void RunRecorder::finish(Time at) {
   const Duration end = at - source_.start;
-  take_notes(end);
+  flush_notes(end);
   ledger_.finish(end);
   jobs_->finish();
   recording_.close(end);

@@ -87,19 +87,19 @@ class RunRecorder {
   [[nodiscard]] const Recording& recording() const { return recording_; }
 
  private:
-  struct Wished {
+  struct DemandNote {
     TaskLedger::Key task;
     // Whether the task was submitted or withdrawn. If there is no value, the task was never placed,
     // and `demand` is the index of its resource demand.
     std::optional<Census::Wish> wish;
     std::uint32_t demand = 0;
   };
-  struct Refused {
+  struct RefusalNote {
     std::uint32_t framework;
     TaskInfo task;
     TaskState state;
   };
-  struct Waited {
+  struct WaitNote {
     Recording::Wait kind;
     std::uint32_t framework;
     Duration length;
@@ -110,7 +110,7 @@ class RunRecorder {
   [[nodiscard]] Duration since_start(Time time) const;
   [[nodiscard]] TaskLedger::Key key_of(std::uint32_t agent, FrameworkId framework,
                                        const Text& task) const;
-  void take_notes(Duration now);
+  void flush_notes(Duration now);
   void framework_handled(std::uint32_t framework, const Event& event, std::span<const Want> wants,
                          Duration now);
   void closed(const TaskRecord& task);
@@ -124,13 +124,13 @@ class RunRecorder {
   TaskLedger ledger_;
   std::unique_ptr<JobLedger> jobs_;
   Lookup<NodeId, std::uint32_t> frameworks_;
-  std::vector<Wished> wished_;
-  std::vector<Waited> waited_;
+  std::vector<DemandNote> demand_notes_;
+  std::vector<WaitNote> wait_notes_;
   std::unique_ptr<OutputFile> jobs_file_;
   std::unique_ptr<OutputFile> job_tasks_file_;
   std::unique_ptr<OutputFile> trace_file_;
   std::optional<TraceEvents> trace_;
-  std::vector<Refused> refused_;
+  std::vector<RefusalNote> refusal_notes_;
 };
 
 }  // namespace planning

@@ -40,7 +40,7 @@ void TaskLedger::abandon(const Key& key, TaskRecord::State state, Duration now) 
   TaskRecord* const task = find(key);
   if (task == nullptr) return;
   task->state = state;
-  hand_over(*task, now);
+  emit(*task, now);
   forget(key);
 }
 
@@ -86,20 +86,20 @@ void TaskLedger::release(const Key& key, Duration now) {
   agent.cpus.release(task->cpus);
   agent.free_lanes.push_back(task->lane);
   std::push_heap(agent.free_lanes.begin(), agent.free_lanes.end(), std::greater{});
-  hand_over(*task, now);
+  emit(*task, now);
   forget(key);
 }
 
 void TaskLedger::finish(Duration end) {
   for (std::optional<TaskRecord>& task : tasks_) {
-    if (task) hand_over(*task, end);
+    if (task) emit(*task, end);
   }
   tasks_.clear();
   free_slots_.clear();
   slots_.clear();
 }
 
-void TaskLedger::hand_over(TaskRecord& task, Duration now) const {
+void TaskLedger::emit(TaskRecord& task, Duration now) const {
   task.ended = now;
   if (task.started && *task.started > now) {
     task.started.reset();

@@ -74,7 +74,7 @@ class TaskLedger {
     std::vector<std::uint32_t> free_lanes;
   };
 
-  void hand_over(TaskRecord& task, Duration now) const;
+  void emit(TaskRecord& task, Duration now) const;
   void forget(const Key& key);
 
   Readers readers_;

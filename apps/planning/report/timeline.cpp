@@ -24,7 +24,7 @@ Timeline::Gauge Timeline::add(Peaks peaks) {
   return gauges_.size() - 1;
 }
 
-void Timeline::join_pairs(Level& gauge) const {
+void Timeline::merge_cell_pairs(Level& gauge) const {
   const std::size_t pairs = (gauge.cells.size() + 1) / 2;
   gauge.cells.resize(2 * pairs);
   if (gauge.has_peaks) gauge.peaks.resize(2 * pairs);
@@ -44,7 +44,7 @@ void Timeline::join_pairs(Level& gauge) const {
 Duration Timeline::make_room(Duration at) {
   at = std::max(std::min(at, length_.value_or(at)), Duration{});
   while (index_of(at) >= points_max_) {
-    for (Level& gauge : gauges_) join_pairs(gauge);
+    for (Level& gauge : gauges_) merge_cell_pairs(gauge);
     interval_.ns *= 2;
   }
   return at;

@@ -65,7 +65,7 @@ class Timeline {
     return at.ns <= 0 ? 0 : static_cast<std::size_t>((at.ns - 1) / interval_.ns);
   }
   Duration make_room(Duration at);
-  void join_pairs(Level& gauge) const;
+  void merge_cell_pairs(Level& gauge) const;
 
   std::size_t points_max_;
   std::optional<Duration> length_;

@@ -15,15 +15,15 @@ struct GroupSamples {
 };
 
 std::vector<GroupWaits> waits_of_groups(std::map<Text, GroupSamples>& groups) {
-  std::vector<GroupWaits> made;
-  made.reserve(groups.size());
+  std::vector<GroupWaits> waits;
+  waits.reserve(groups.size());
   for (auto& [name, of] : groups) {
-    made.push_back(
+    waits.push_back(
         {name.str(), of.waiting.spread(), of.recorded.spread(), of.simulated.spread(), of.limited});
   }
-  std::stable_sort(made.begin(), made.end(),
+  std::stable_sort(waits.begin(), waits.end(),
                    [](auto& a, auto& b) { return a.waiting.count > b.waiting.count; });
-  return made;
+  return waits;
 }
 
 std::vector<LimitWaits> waits_for_limits(const Census& census, Time end) {
@@ -35,12 +35,13 @@ std::vector<LimitWaits> waits_for_limits(const Census& census, Time end) {
       waits.add(one.waited + (end - std::min(one.since, end)));
     }
   }
-  std::vector<LimitWaits> made;
-  made.reserve(limits.size());
-  for (auto& [limit, of] : limits) made.push_back({limit, std::move(of.first), of.second.mean()});
-  std::stable_sort(made.begin(), made.end(),
+  std::vector<LimitWaits> limit_waits;
+  limit_waits.reserve(limits.size());
+  for (auto& [limit, of] : limits)
+    limit_waits.push_back({limit, std::move(of.first), of.second.mean()});
+  std::stable_sort(limit_waits.begin(), limit_waits.end(),
                    [](auto& a, auto& b) { return a.jobs.size() > b.jobs.size(); });
-  return made;
+  return limit_waits;
 }
 
 }  // namespace

@@ -8,8 +8,8 @@
 namespace meseta::planning {
 
 CardWatch::CardWatch(Time start, const std::vector<std::uint32_t>& cards)
-    : book_(start), node_of_(cards.size(), UINT32_MAX) {
-  for (const std::uint32_t count : cards) book_.add_agent(count);
+    : ledger_(start), node_of_(cards.size(), UINT32_MAX) {
+  for (const std::uint32_t count : cards) ledger_.add_agent(count);
 }
 
 void CardWatch::handled(const Handled& what, std::span<const Want> wants) {
@@ -40,12 +40,12 @@ std::uint32_t CardWatch::index_of(const Run& run) const {
 
 void CardWatch::launched(const Run& run, Time now) {
   const Cards cards = run.task.resources->cards();
-  if (!cards.empty()) book_.take(index_of(run), cards, now);
+  if (!cards.empty()) ledger_.take(index_of(run), cards, now);
 }
 
 void CardWatch::gone(const Run& run, Time now) {
   const Cards cards = run.task.resources->cards();
-  if (!cards.empty()) book_.leave(index_of(run), cards, now - std::min(run.started, now), now);
+  if (!cards.empty()) ledger_.leave(index_of(run), cards, now - std::min(run.started, now), now);
 }
 
 void CardWatch::boot(NodeId node, const Boot& boot) {
@@ -67,7 +67,7 @@ void CardWatch::launch(NodeId node, const RunTask& run) {
   Cards cards = (executor && executor->custom ? executor->resources : *run.task->resources).cards();
   if (cards.empty()) return;
   Agent& agent = agents_[node.value];
-  book_.take(agent.index, cards, world_->now());
+  ledger_.take(agent.index, cards, world_->now());
   agent.tasks[{run.framework, run.task->name}] = {.cards = std::move(cards)};
 }
 
@@ -76,7 +76,7 @@ void CardWatch::resize(Agent& agent, const RunTask& run) {
   const TaskId executor{run.framework, run.task->name};
   end(agent, executor);
   Cards cards = run.task->resources->cards();
-  book_.take(agent.index, cards, world_->now());
+  ledger_.take(agent.index, cards, world_->now());
   agent.tasks[executor] = {.cards = std::move(cards), .started = world_->now()};
 }
 
@@ -85,7 +85,7 @@ void CardWatch::end(Agent& agent, const TaskId& task) {
   if (held == agent.tasks.end()) return;
   const Time now = world_->now();
   const Time since = std::min(held->second.started, now);
-  book_.leave(agent.index, held->second.cards, now - since, now);
+  ledger_.leave(agent.index, held->second.cards, now - since, now);
   agent.tasks.erase(held);
 }
 

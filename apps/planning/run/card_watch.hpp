@@ -26,15 +26,15 @@ class CardWatch final : public Observer, public Checker {
   // Call this before the first event.
   void use_clock_of(const World& world) { world_ = &world; }
   // Moves the start of the measurement to a later time. No task may have been launched yet.
-  void start_at(Time now) { book_.start_at(now); }
+  void start_at(Time now) { ledger_.start_at(now); }
 
   void handled(const Handled& what, std::span<const Want> wants) override;
   using Checker::handled;
   void launched(const Run& run, Time now) override;
   void gone(const Run& run, Time now) override;
 
-  [[nodiscard]] GpuUse use(Time end) const { return book_.use(end); }
-  [[nodiscard]] const CardBook& book() const { return book_; }
+  [[nodiscard]] GpuUse use(Time end) const { return ledger_.use(end); }
+  [[nodiscard]] const CardBook& book() const { return ledger_; }
 
  private:
   struct Held {
@@ -54,7 +54,7 @@ class CardWatch final : public Observer, public Checker {
   void resize(Agent& agent, const RunTask& run);
   void end(Agent& agent, const TaskId& task);
 
-  CardBook book_;
+  CardBook ledger_;
   const World* world_ = nullptr;
   std::vector<Agent> agents_;  // The agents, indexed by node id.
   // For each agent, the node id from its latest boot, or UINT32_MAX if it has not booted yet.

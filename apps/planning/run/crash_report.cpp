@@ -28,7 +28,7 @@ void report_signal(int signal) {
 
 // Installs the handler for fatal signals. The handler runs on a separate stack, because infinite
 // recursion in a policy leaves no space on the normal stack.
-void report_signals() {
+void install_signal_handlers() {
   static std::array<char, 1 << 18> stack;
   const stack_t other{.ss_sp = stack.data(), .ss_flags = 0, .ss_size = stack.size()};
   sigaltstack(&other, nullptr);
@@ -45,19 +45,19 @@ void report_signals() {
 }  // namespace
 
 CrashReport::CrashReport(std::string again, const Dispatcher& dispatcher)
-    : again_(std::move(again)),
+    : rerun_command_(std::move(again)),
       dispatcher_(dispatcher),
-      before_(install_check_hook({&CrashReport::print, this})) {
-  report_signals();
+      previous_hook_(install_check_hook({&CrashReport::print, this})) {
+  install_signal_handlers();
 }
 
-CrashReport::~CrashReport() { install_check_hook(before_); }
+CrashReport::~CrashReport() { install_check_hook(previous_hook_); }
 
 void CrashReport::print(void* self) {
   const auto& report = *static_cast<const CrashReport*>(self);
   std::fprintf(stderr, "at event %llu of `%s`; the last events:\n%s",
-               static_cast<unsigned long long>(report.dispatcher_.events()), report.again_.c_str(),
-               report.dispatcher_.last_events().c_str());
+               static_cast<unsigned long long>(report.dispatcher_.events()),
+               report.rerun_command_.c_str(), report.dispatcher_.last_events().c_str());
 }
 
 }  // namespace meseta::planning

@@ -20,9 +20,9 @@ class CrashReport {
  private:
   static void print(void* self);
 
-  std::string again_;
+  std::string rerun_command_;
   const Dispatcher& dispatcher_;
-  CheckHook before_;
+  CheckHook previous_hook_;
 };
 
 }  // namespace meseta::planning

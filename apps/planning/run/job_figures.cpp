@@ -17,14 +17,14 @@ class JobFigures {
  public:
   void add(const JobBook::Job& job, Time end) {
     const bool waits = job.waiting > 0;
-    ++made_.submitted;
-    ++(waits ? made_.pending : job.withdrawn ? made_.withdrawn : made_.started);
+    ++summary_.submitted;
+    ++(waits ? summary_.pending : job.withdrawn ? summary_.withdrawn : summary_.started);
     if (job.too_large) {
-      ++made_.too_large;
+      ++summary_.too_large;
       return;
     }
-    if (job.requeued) ++made_.requeued;
-    if (job.split || (waits && job.launched != kTimeMax)) ++made_.split;
+    if (job.requeued) ++summary_.requeued;
+    if (job.split || (waits && job.launched != kTimeMax)) ++summary_.split;
     const Duration waited =
         job.waited + (waits ? std::max(end - job.since, Duration{}) : Duration{});
     waiting_.add(waited);
@@ -35,14 +35,14 @@ class JobFigures {
   }
 
   JobSummary summary() {
-    made_.waiting = waiting_.spread();
+    summary_.waiting = waiting_.spread();
     const Spread of = slowdown_.spread();
-    made_.slowdown = {of.count, of.p50.ns, of.p90.ns, of.p99.ns, of.max.ns, of.mean.ns};
-    return made_;
+    summary_.slowdown = {of.count, of.p50.ns, of.p90.ns, of.p99.ns, of.max.ns, of.mean.ns};
+    return summary_;
   }
 
  private:
-  JobSummary made_;
+  JobSummary summary_;
   Quantiles waiting_;
   // The slowdowns, stored as durations in which one nanosecond represents 0.001.
   Quantiles slowdown_;
@@ -53,12 +53,12 @@ class JobFigures {
 void fill_job_figures(const Census& census, Time end, Summary& summary) {
   JobFigures all;
   for (const auto& [framework, book] : census.jobs()) {
-    JobFigures its;
+    JobFigures of_framework;
     for (const JobBook::Job& job : book.jobs()) {
-      its.add(job, end);
+      of_framework.add(job, end);
       all.add(job, end);
     }
-    summary.frameworks_detail[framework].jobs = its.summary();
+    summary.frameworks_detail[framework].jobs = of_framework.summary();
   }
   summary.jobs = all.summary();
 }

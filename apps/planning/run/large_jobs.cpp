@@ -16,26 +16,27 @@ class EmptyCluster {
  public:
   explicit EmptyCluster(const std::vector<AgentClass>& classes) : classes_(classes) {}
 
-  bool holds(const TraceJob& job, std::uint32_t tasks) {
+  bool can_fit(const TraceJob& job, std::uint32_t tasks) {
     Need need{job.cpus_milli, job.mem_mib * 1000, job.disk_mib * 1000, job.cards, job.card_milli};
     for (const std::string& model : job.models) need.models.emplace_back(model);
     std::uint64_t copies = 0;
     for (std::size_t i = 0; i < classes_.size() && copies < tasks; ++i) {
-      if (i == rooms_.size()) rooms_.push_back(whole_room(agent_info(classes_[i]).resources));
+      if (i == capacities_.size())
+        capacities_.push_back(total_capacity(agent_info(classes_[i]).resources));
       if (!need.accepts(Text(classes_[i].gpu_model))) continue;
-      copies += std::uint64_t{rooms_[i].copies(need, tasks)} * classes_[i].count;
+      copies += std::uint64_t{capacities_[i].copies(need, tasks)} * classes_[i].count;
     }
     return copies >= tasks;
   }
 
  private:
-  static NodeCapacity whole_room(const Resources& resources) {
+  static NodeCapacity total_capacity(const Resources& resources) {
     return NodeCapacity::of(resources.to_unreserved());
   }
 
   const std::vector<AgentClass>& classes_;
   // The capacity of one agent of each class. Entries are added when a class is first examined.
-  std::vector<NodeCapacity> rooms_;
+  std::vector<NodeCapacity> capacities_;
 };
 
 }  // namespace
@@ -51,7 +52,7 @@ void mark_large_jobs(const Scenario& scenario, Census& census, Summary& summary)
     JobBook& book = census.jobs(framework);
     for (std::uint32_t i = 0; i < book.jobs().size(); ++i) {
       const JobBook::Job& job = book.jobs()[i];
-      if (job.waiting == 0 || cluster.holds(*job.recorded, apart ? 1 : job.recorded->tasks))
+      if (job.waiting == 0 || cluster.can_fit(*job.recorded, apart ? 1 : job.recorded->tasks))
         continue;
       book.set_too_large(i);
       large.push_back(job.recorded);

@@ -4,14 +4,14 @@ namespace meseta::planning {
 
 namespace {
 
-std::vector<std::string> loaded_by;
+std::vector<std::string> module_flags;
 
 }  // namespace
 
-const std::vector<std::string>& module_arguments() { return loaded_by; }
+const std::vector<std::string>& module_arguments() { return module_flags; }
 
 void add_module_argument(const std::string& flag, const std::string& value) {
-  loaded_by.insert(loaded_by.end(), {flag, value});
+  module_flags.insert(module_flags.end(), {flag, value});
 }
 
 }  // namespace meseta::planning

@@ -12,7 +12,7 @@ OutageWatch::OutageWatch(const Scenario& scenario, const Census& census, Time st
                          const ScenarioComponents* cast)
     : census_(census), start_(start) {
   for (const FrameworkSpec& framework : scenario.frameworks) {
-    if (!framework.policy.empty() && !framework.runs_services()) cast_ = cast;
+    if (!framework.policy.empty() && !framework.runs_services()) components_ = cast;
     for (std::uint32_t i = 0; i < framework.count; ++i) {
       const bool serves = framework.service && framework.service->instances > 0;
       service_of_.push_back(serves ? outages_.services() : SIZE_MAX);
@@ -35,13 +35,14 @@ std::optional<OutageWatch::Instance> OutageWatch::find(const Run& run) const {
 }
 
 std::uint32_t OutageWatch::wanted_by_policy(std::uint32_t framework) const {
-  const auto* const wants =
-      cast_ == nullptr ? nullptr : dynamic_cast<const WantsTasks*>(cast_->policy(framework));
+  const auto* const wants = components_ == nullptr
+                                ? nullptr
+                                : dynamic_cast<const WantsTasks*>(components_->policy(framework));
   return wants == nullptr ? 0 : wants->wanted_tasks();
 }
 
 Headcount* OutageWatch::headcount_of(const Run& run) {
-  if (cast_ == nullptr || !run.starts) return nullptr;
+  if (components_ == nullptr || !run.starts) return nullptr;
   const std::uint32_t* const framework = census_.find(run.framework);
   if (framework == nullptr || wanted_by_policy(*framework) == 0) return nullptr;
   return &headcounts_[*framework];

@@ -51,7 +51,7 @@ class OutageWatch final : public Checker {
 
   const Census& census_;
   // The components of the run, or null if the scenario has no custom policy.
-  const ScenarioComponents* cast_ = nullptr;
+  const ScenarioComponents* components_ = nullptr;
   Time start_;
   // The counters of running tasks for custom policies, keyed by framework index.
   std::map<std::uint32_t, Headcount> headcounts_;

@@ -15,7 +15,7 @@ constexpr Duration kInterval = milliseconds(200);
 
 // The remaining time is not used for hints until the run has lasted this long. The first moments
 // are mostly setup, and say little about the speed of the rest.
-constexpr Duration kJudgedAfter = seconds(2);
+constexpr Duration kHintDelay = seconds(2);
 constexpr Duration kLongRun = seconds(10);
 constexpr Duration kLogPauseMin = seconds(30);
 constexpr Duration kLogPauseMax = minutes(5);
@@ -73,14 +73,14 @@ bool deserves_hints(const ProgressState& state, Duration elapsed) {
   if (state.tasks_planned > 0) {
     ahead.tasks_ended = (state.tasks_ended + state.tasks_launched) / 2;
   }
-  return elapsed >= kJudgedAfter && time_left(ahead, elapsed).value_or(elapsed) >= kLongRun;
+  return elapsed >= kHintDelay && time_left(ahead, elapsed).value_or(elapsed) >= kLongRun;
 }
 
 Duration next_log_line(Duration elapsed) {
   return elapsed + std::clamp(elapsed, kLogPauseMin, kLogPauseMax);
 }
 
-void Progress::follow(std::uint64_t tasks_planned, Hints hints) {
+void Progress::set_plan(std::uint64_t tasks_planned, Hints hints) {
   tasks_planned_ = tasks_planned;
   hints_ = std::move(hints);
 }

@@ -42,16 +42,16 @@ class Progress {
  public:
   using Hints = std::function<std::vector<std::string>(const ProgressState&)>;
 
-  // If `terminal` is false, nothing is printed unless also_in_logs() or follow() is called.
+  // If `terminal` is false, nothing is printed unless enable_log_lines() or set_plan() is called.
   Progress(bool terminal, std::size_t width) : terminal_(terminal), width_(width) {}
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
   ~Progress() { clear(); }
 
-  void also_in_logs() { next_line_ = next_log_line({}); }
+  void enable_log_lines() { next_line_ = next_log_line({}); }
   // Sets the expected number of tasks, and a callback that returns hints about faster settings. The
   // hints are printed whenever deserves_hints() is true. `hints` may be null.
-  void follow(std::uint64_t tasks_planned, Hints hints);
+  void set_plan(std::uint64_t tasks_planned, Hints hints);
 
   // Returns true if it is time to call show() again.
   [[nodiscard]] bool due() const {
@@ -69,7 +69,7 @@ class Progress {
   Duration next_ = milliseconds(500);
   bool shown_ = false;
   // The elapsed time at which the next line is printed to a log. It has no value unless
-  // also_in_logs() was called.
+  // enable_log_lines() was called.
   std::optional<Duration> next_line_;
   std::uint64_t tasks_planned_ = 0;
   Hints hints_;

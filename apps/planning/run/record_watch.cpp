@@ -35,8 +35,8 @@ void RecordWatch::see(const Handled& what, std::span<const Want> wants) {
   // The simulation continues briefly after the last task has ended. Exclude that time, so that it
   // does not stretch the time axis of the charts.
   const bool over = !world_.scenario().duration && census_.over() && now > world_.start();
-  over_since_ = over ? std::min(over_since_, now) : kTimeMax;
-  recorder_.end_at(over_since_);
+  ended_at_ = over ? std::min(ended_at_, now) : kTimeMax;
+  recorder_.end_at(ended_at_);
 }
 
 // Records a change in the number of agents that are up. A fault can take an agent down without

@@ -39,7 +39,7 @@ class RecordWatch final : public Checker {
   std::uint32_t masters_;
   std::uint32_t agents_up_;
   Time counted_;
-  Time over_since_ = kTimeMax;
+  Time ended_at_ = kTimeMax;
   // The times at which a fault begins or heals, in ascending order.
   std::vector<Time> fault_times_;
 };

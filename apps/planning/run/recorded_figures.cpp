@@ -19,9 +19,9 @@ class ComparedSide {
   void add(const TraceJob& job, Duration waited, std::optional<Duration> start) {
     waiting_.add(std::min(waited, std::max(horizon_ - job.submit, Duration{})));
     first_ = std::min(first_, job.submit);
-    if (!start) return reach(job.submit + waited);
+    if (!start) return extend_to(job.submit + waited);
     const Duration end = job.duration ? std::min(*start + *job.duration, horizon_) : horizon_;
-    reach(end);
+    extend_to(end);
     const Int128 micros = Int128{std::max(end - *start, Duration{}).ns / 1000} * job.tasks;
     cpus_ += micros * job.cpus_milli;
     mem_ += micros * job.mem_mib * 1000;
@@ -40,7 +40,7 @@ class ComparedSide {
   }
 
  private:
-  void reach(Duration time) { last_ = std::max(last_, std::min(time, horizon_)); }
+  void extend_to(Duration time) { last_ = std::max(last_, std::min(time, horizon_)); }
 
   Duration horizon_;
   Duration first_ = horizon_;
@@ -60,7 +60,7 @@ bool is_as_recorded(const TraceJob* job, const Scenario& scenario) {
   });
 }
 
-RecordedFigures figures_of_books(const EndedRun& run, const std::vector<const JobBook*>& books) {
+RecordedFigures figures_of_ledgers(const EndedRun& run, const std::vector<const JobBook*>& books) {
   const Duration horizon = run.scenario.duration.value_or(Duration{INT64_MAX});
   ComparedSide real(horizon);
   ComparedSide simulated(horizon);
@@ -96,16 +96,16 @@ RecordedFigures recorded_figures(const EndedRun& run, const Census& census) {
   std::vector<const JobBook*> books;
   books.reserve(census.jobs().size());
   for (const auto& [framework, book] : census.jobs()) books.push_back(&book);
-  return figures_of_books(run, books);
+  return figures_of_ledgers(run, books);
 }
 
 std::map<std::uint32_t, RecordedFigures> recorded_by_framework(const EndedRun& run,
                                                                const Census& census) {
-  std::map<std::uint32_t, RecordedFigures> made;
-  if (census.jobs().size() < 2) return made;
+  std::map<std::uint32_t, RecordedFigures> by_framework;
+  if (census.jobs().size() < 2) return by_framework;
   for (const auto& [framework, book] : census.jobs())
-    made[framework] = figures_of_books(run, {&book});
-  return made;
+    by_framework[framework] = figures_of_ledgers(run, {&book});
+  return by_framework;
 }
 
 }  // namespace meseta::planning

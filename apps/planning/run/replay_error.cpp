@@ -34,18 +34,18 @@ void add_wait_errors(const RecordedFigures& of, const std::string& scope, WaitEr
 
 MeasuredReplay replay_of_outcome(const RunOutcome& outcome) {
   const Summary& summary = outcome.summary;
-  MeasuredReplay made{.mean = replay_error_of(summary)};
-  add_wait_errors(summary.recorded, "", made.waits);
-  made.waits["job_waiting.mean"] = made.mean;
+  MeasuredReplay measured{.mean = replay_error_of(summary)};
+  add_wait_errors(summary.recorded, "", measured.waits);
+  measured.waits["job_waiting.mean"] = measured.mean;
   for (const auto& [framework, figures] : outcome.recorded) {
-    add_wait_errors(figures, " for " + summary.frameworks_detail[framework].name, made.waits);
+    add_wait_errors(figures, " for " + summary.frameworks_detail[framework].name, measured.waits);
   }
   for (const GroupWaits& one : summary.accounts) {
-    made.waits[wait_of_account(one.name)] =
+    measured.waits[wait_of_account(one.name)] =
         error_between(one.recorded, one.simulated, &Spread::mean);
   }
-  std::erase_if(made.waits, [](const auto& one) { return one.second.jobs == 0; });
-  return made;
+  std::erase_if(measured.waits, [](const auto& one) { return one.second.jobs == 0; });
+  return measured;
 }
 
 // Returns true if an override such as `traces.jobs=FILE` has replaced the job log of the scenario
@@ -110,7 +110,8 @@ const ReplayError* error_of_wait(const WaitErrors& errors, std::string figure) {
   return &errors.at(figure);
 }
 
-std::string doubt_of_effect(const std::string& figure, const ReplayError& replay, Duration effect) {
+std::string caveat_on_effect(const std::string& figure, const ReplayError& replay,
+                             Duration effect) {
   if (!hides_effect(replay, effect)) return "";
   if (figure == "job_waiting.mean") return hidden_effect_sentence(replay, effect);
   return "No recommendation: the replay differs from the recorded " + figure_phrase(figure) +

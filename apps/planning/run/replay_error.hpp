@@ -37,7 +37,7 @@ struct MeasuredReplay {
 // Returns a sentence that begins with `No recommendation:` if the replay's error is larger than
 // `effect`, which is the simulated change in the metric `figure`. Otherwise returns an empty
 // string.
-[[nodiscard]] std::string doubt_of_effect(const std::string& figure, const ReplayError& replay,
-                                          Duration effect);
+[[nodiscard]] std::string caveat_on_effect(const std::string& figure, const ReplayError& replay,
+                                           Duration effect);
 
 }  // namespace meseta::planning

@@ -31,7 +31,7 @@ Result<std::unique_ptr<RunHistories>> RunHistories::create(const RunPlan& plan,
 }
 
 void RunHistories::handled(const Handled& what, std::span<const Want> wants) {
-  for (const Kept& kept : recorders_) {
+  for (const Entry& kept : recorders_) {
     kept.recorder->handled(what, wants);
     if (kept.recorder->failed() && failure_) std::exchange(failure_, nullptr)();
   }
@@ -40,11 +40,11 @@ void RunHistories::handled(const Handled& what, std::span<const Want> wants) {
 Result<void> RunHistories::finish(const Dispatcher& dispatcher) {
   // If one file failed, the run was stopped early, so the other files are not complete either.
   const auto failed = std::find_if(recorders_.begin(), recorders_.end(),
-                                   [](const Kept& kept) { return kept.recorder->failed(); });
+                                   [](const Entry& kept) { return kept.recorder->failed(); });
   if (failed != recorders_.end()) {
     return tl::unexpected(failed->recorder->finish(dispatcher).error());
   }
-  for (const Kept& kept : recorders_) {
+  for (const Entry& kept : recorders_) {
     const auto written = kept.recorder->finish(dispatcher);
     TRY(written);
     if (!*written) std::remove(kept.path.c_str());

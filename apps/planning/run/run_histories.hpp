@@ -36,11 +36,11 @@ class RunHistories final : public Observer {
   [[nodiscard]] Result<void> finish(const Dispatcher& dispatcher);
 
  private:
-  struct Kept {
+  struct Entry {
     std::string path;
     std::unique_ptr<HistoryRecorder> recorder;
   };
-  std::vector<Kept> recorders_;
+  std::vector<Entry> recorders_;
   std::function<void()> failure_;
 };
 

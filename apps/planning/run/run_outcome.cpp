@@ -64,7 +64,7 @@ void add_waiting(const EndedRun& run, Tally& tally) {
                     .demand = task.demand});
     }
   }
-  tally.join_waits(run.end);
+  tally.merge_waits(run.end);
 }
 
 void fill_use(const EndedRun& run, Summary& summary) {

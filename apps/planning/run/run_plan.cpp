@@ -90,13 +90,13 @@ std::string why_unmeasured(const Goal& goal, const Scenario& scenario) {
 
 std::vector<LossSummary> loss_summaries(const std::vector<ImportLoss>& losses) {
   constexpr std::array kDirections{"either", "optimistic", "pessimistic"};
-  std::vector<LossSummary> made;
-  made.reserve(losses.size());
+  std::vector<LossSummary> summaries;
+  summaries.reserve(losses.size());
   for (const ImportLoss& loss : losses) {
-    made.push_back({loss.what, loss.tasks, loss.agents,
-                    kDirections.at(static_cast<std::size_t>(loss.error_direction))});
+    summaries.push_back({loss.what, loss.tasks, loss.agents,
+                         kDirections.at(static_cast<std::size_t>(loss.error_direction))});
   }
-  return made;
+  return summaries;
 }
 
 namespace {

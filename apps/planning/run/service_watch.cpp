@@ -46,8 +46,8 @@ void ServiceWatch::gone(const Run& run, Time now) {
   if (Headcount* const headcount = headcount_of(run)) headcount->down(std::max(now, run.started));
 }
 
-Headcount::Figures ServiceWatch::course_of(const std::string& name, const services::State* state,
-                                           Time end) const {
+Headcount::Figures ServiceWatch::timeline_of(const std::string& name, const services::State* state,
+                                             Time end) const {
   Headcount headcount = headcounts_.at(name);
   const services::Service* const service = state == nullptr ? nullptr : state->find(name);
   if (service != nullptr && service->terms.everywhere)
@@ -60,7 +60,7 @@ Headcount::Figures ServiceWatch::course_of(const std::string& name, const servic
 std::vector<ServiceSummary> ServiceWatch::summaries(const services::State* state, Time end) const {
   std::vector<ServiceSummary> all;
   for (const auto& [name, headcount] : headcounts_) {
-    const Headcount::Figures course = course_of(name, state, end);
+    const Headcount::Figures course = timeline_of(name, state, end);
     ServiceSummary& summary = all.emplace_back(ServiceSummary{.name = name,
                                                               .state = "down",
                                                               .wanted = course.wanted,
@@ -79,7 +79,7 @@ std::vector<ServiceSummary> ServiceWatch::summaries(const services::State* state
 }
 
 Outage ServiceWatch::outage_of(const std::string& name, Time end) const {
-  return course_of(name, nullptr, end).outage;
+  return timeline_of(name, nullptr, end).outage;
 }
 
 Outage ServiceWatch::outage(Time end) const {

@@ -41,8 +41,8 @@ class ServiceWatch final : public Checker {
 
  private:
   [[nodiscard]] Headcount* headcount_of(const Run& run);
-  [[nodiscard]] Headcount::Figures course_of(const std::string& name, const services::State* state,
-                                             Time end) const;
+  [[nodiscard]] Headcount::Figures timeline_of(const std::string& name,
+                                               const services::State* state, Time end) const;
 
   const Census& census_;
   std::uint32_t framework_;

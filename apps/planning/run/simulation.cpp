@@ -56,13 +56,13 @@ Simulation::Simulation(const Scenario& scenario, const Options& options, Progres
     world_.add_checker(*views_);
   }
   if (cards_) cards_->use_clock_of(world_);
-  if (cards_ && light()) world_.add_checker(*cards_);
+  if (cards_ && is_placement_only()) world_.add_checker(*cards_);
   const bool withholds = !scenario.policy.quotas.empty() || !scenario.policy.teams.empty() ||
                          !scenario.policy.max_offer.empty();
   if (withholds) world_.add_checker(withheld_);
   if (!victims_) return;
   world_.add_checker(*victims_);
-  tally_.consult(*victims_);
+  tally_.set_victim_watch(*victims_);
 }
 
 Simulation::~Simulation() = default;
@@ -91,7 +91,7 @@ std::vector<Duration> Simulation::begin() {
   return times;
 }
 
-void Simulation::note(Duration time) {
+void Simulation::snapshot_totals(Duration time) {
   parts_.note(time, [this](auto framework) { return totals(framework); });
 }
 
@@ -102,7 +102,7 @@ void Simulation::run() {
     // that begins then.
     world_.run_until(world_.start() + time - Duration{1});
     if (world_.over()) break;
-    note(time);
+    snapshot_totals(time);
   }
   world_.run();
 }
@@ -155,7 +155,7 @@ World::Options Simulation::options(Progress& progress, const Options& given) {
       recorder_ == nullptr && given.checker == nullptr && !cards_ && !has_prices(scenario_);
   // An observer costs a function call for every event, so install one only if it is needed.
   options.observer = observer_;
-  if (cards_ && !light()) {
+  if (cards_ && !is_placement_only()) {
     options.observer = observer_ == nullptr ? cards_.get() : static_cast<Observer*>(this);
   }
   if (recorder_ != nullptr || victims_) options.observer = this;
@@ -167,18 +167,18 @@ World::Options Simulation::options(Progress& progress, const Options& given) {
     }
   };
   options.progress = [this, &progress](Time now, std::uint64_t events) {
-    show(progress, now, events);
+    show_progress(progress, now, events);
   };
   return options;
 }
 
 void Simulation::handled(const Handled& what, std::span<const Want> wants) {
-  if (cards_ && !light()) cards_->handled(what, wants);
-  if (victims_) victims_->see(what.event, world_.now());
-  if (victims_ && light()) {
+  if (cards_ && !is_placement_only()) cards_->handled(what, wants);
+  if (victims_) victims_->observe(what.event, world_.now());
+  if (victims_ && is_placement_only()) {
     // With `detail: placement`, the arrival of a kill message is not an event, so look at the
     // messages when they are sent.
-    for (const Want& want : wants) victims_->see({want.body, want.session, {}}, world_.now());
+    for (const Want& want : wants) victims_->observe({want.body, want.session, {}}, world_.now());
   }
   if (observer_ != nullptr) observer_->handled(what, wants);
   if (!record_) return;
@@ -186,7 +186,7 @@ void Simulation::handled(const Handled& what, std::span<const Want> wants) {
   if (recorder_->failed()) stop();
 }
 
-void Simulation::show(Progress& progress, Time now, std::uint64_t events) const {
+void Simulation::show_progress(Progress& progress, Time now, std::uint64_t events) const {
   if (!progress.due()) return;
   const Census::Counts& counts = tally_.total();
   progress.show({.simulated = now - kSimulationStart,
@@ -214,7 +214,7 @@ void Simulation::add_removals(Summary& summary) const {
   }
 }
 
-void Simulation::fill_more(Summary& summary) const {
+void Simulation::fill_checks_and_watches(Summary& summary) const {
   summary.violations = world_.violations();
   if (const std::string disagreement = views_ ? views_->disagreement(world_) : "";
       !disagreement.empty()) {
@@ -273,7 +273,7 @@ RunOutcome Simulation::outcome() {
     run.frameworks.push_back(world_.framework_id(i));
   }
   RunOutcome outcome = outcome_of(run, tally_);
-  fill_more(outcome.summary);
+  fill_checks_and_watches(outcome.summary);
   if (outcome.summary.recorded.jobs > 0) outcome.recorded = recorded_by_framework(run, tally_);
   if (money_) outcome.summary.money = money_->close(world_.end());
   if (recorder_ != nullptr) recorder_->finish(world_.end());
@@ -297,6 +297,6 @@ RunOutcome Simulation::interim_outcome() {
 }
 
 ReplayCast::ReplayCast(const Scenario& scenario)
-    : census_(framework_count(scenario)), cast_(scenario, scenario.seed, census_) {}
+    : census_(framework_count(scenario)), components_(scenario, scenario.seed, census_) {}
 
 }  // namespace meseta::planning

@@ -58,9 +58,9 @@ class Simulation final : private Observer {
   void run();
   // A WorldHost that drives the simulation itself calls this instead of run(), once the run has
   // begun. Returns the times, measured from the start, at which the time window of a goal begins or
-  // ends. The host must call note() just before each of these times.
+  // ends. The host must call snapshot_totals() just before each of these times.
   [[nodiscard]] std::vector<Duration> begin();
-  void note(Duration time);
+  void snapshot_totals(Duration time);
   // Stops the run immediately. The results are not valid afterwards.
   void stop() { world_.stop(); }
 
@@ -75,9 +75,11 @@ class Simulation final : private Observer {
  private:
   void handled(const Handled& what, std::span<const Want> wants) override;
   [[nodiscard]] World::Options options(Progress& progress, const Options& given);
-  [[nodiscard]] bool light() const { return scenario_.detail == Scenario::Detail::Placement; }
-  void show(Progress& progress, Time now, std::uint64_t events) const;
-  void fill_more(Summary& summary) const;
+  [[nodiscard]] bool is_placement_only() const {
+    return scenario_.detail == Scenario::Detail::Placement;
+  }
+  void show_progress(Progress& progress, Time now, std::uint64_t events) const;
+  void fill_checks_and_watches(Summary& summary) const;
   void add_removals(Summary& summary) const;
   [[nodiscard]] GoalParts::Totals totals(std::optional<std::uint32_t> framework) const;
 
@@ -110,11 +112,11 @@ class ReplayCast {
  public:
   explicit ReplayCast(const Scenario& scenario);  // `scenario` must outlive this object.
 
-  [[nodiscard]] ComponentFactory& factory() { return cast_; }
+  [[nodiscard]] ComponentFactory& factory() { return components_; }
 
  private:
   Census census_;
-  SimCast cast_;
+  SimCast components_;
 };
 
 }  // namespace meseta::planning

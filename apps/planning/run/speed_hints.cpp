@@ -11,7 +11,7 @@ namespace meseta::planning {
 namespace {
 
 // Simulating this many offers takes about as long as simulating one task with `detail: full`.
-constexpr std::uint64_t kOffersLikeTask = 30;
+constexpr std::uint64_t kOffersPerTaskCost = 30;
 // Fewer offers than this are simulated in a fraction of a second, and need no hint.
 constexpr std::uint64_t kCostlyOffersMin = 1'000'000;
 
@@ -72,7 +72,7 @@ bool all_can_ask_on_demand(const Scenario& scenario) {
 
 std::vector<std::string> speed_hints(const Scenario& scenario, RunWork work) {
   std::vector<std::string> hints;
-  const bool mostly_offers = work.offers / kOffersLikeTask > work.tasks;
+  const bool mostly_offers = work.offers / kOffersPerTaskCost > work.tasks;
   if (mostly_offers && all_can_ask_on_demand(scenario)) {
     hints.push_back(
         "hint: this scenario can run faster with --set 'frameworks.*.offers=on_demand'. That "

@@ -20,12 +20,12 @@ WaitReport report_of(const Census::Wait& wait, const std::string& reason, const 
                     .waited = wait.waited,
                     .pending = !wait.launched,
                     .reason = reason};
-  for (const ClassObstacle& obstacle : wait.obstacles) {
-    const std::string& name = class_names[obstacle.agent_class];
+  for (const ClassObstacle& cause : wait.obstacles) {
+    const std::string& name = class_names[cause.agent_class];
     if (report.classes.empty() || report.classes.back().agent_class != name) {
       report.classes.push_back({.agent_class = name});
     }
-    report.classes.back().counts.push_back({std::string(to_string(obstacle.why)), obstacle.agents});
+    report.classes.back().counts.push_back({std::string(to_string(cause.why)), cause.agents});
   }
   return report;
 }
@@ -46,12 +46,12 @@ TaskCounts task_counts(const Census::Counts& counts) {
           .active = counts.running};
 }
 
-std::string main_reason(const ClassObstacles& obstacles) {
+std::string main_reason(const ClassObstacles& reasons) {
   std::array<std::uint64_t, kObstacles> agents{};
   std::uint64_t all = 0;
-  for (const ClassObstacle& obstacle : obstacles) {
-    agents[static_cast<std::size_t>(obstacle.why)] += obstacle.agents;
-    all += obstacle.agents;
+  for (const ClassObstacle& cause : reasons) {
+    agents[static_cast<std::size_t>(cause.why)] += cause.agents;
+    all += cause.agents;
   }
   const auto of = [&](Obstacle why) { return agents[static_cast<std::size_t>(why)]; };
   if (all == 0) return "no-agents";
@@ -118,7 +118,7 @@ void Tally::on_starts(std::uint32_t framework, Duration latency, std::uint32_t t
   }
 }
 
-void Tally::join_waits(Time end) {
+void Tally::merge_waits(Time end) {
   for (const auto& [framework, book] : wait_books()) {
     for (const auto& [earlier, later, copies] : book.pairs(end)) {
       for (std::uint32_t i = 0; i < copies; ++i) {
@@ -184,17 +184,17 @@ void Tally::on_wait(const Wait& wait) {
       waits_.add(nullptr);
       continue;
     }
-    Told told{wait, why};
-    told.wait.task = name_of(i);
-    waits_.add(std::make_shared<const Told>(std::move(told)));
+    ReportedWait reported{wait, why};
+    reported.wait.task = name_of(i);
+    waits_.add(std::make_shared<const ReportedWait>(std::move(reported)));
   }
 }
 
 std::size_t Tally::other_classes(std::size_t known) const {
   std::size_t all = known;
-  for (const auto& [position, told] : waits_.kept()) {
-    if (!told) continue;
-    for (const ClassObstacle& one : told->wait.obstacles)
+  for (const auto& [position, reported] : waits_.kept()) {
+    if (!reported) continue;
+    for (const ClassObstacle& one : reported->wait.obstacles)
       all = std::max(all, one.agent_class + std::size_t{1});
   }
   return all - known;
@@ -234,9 +234,9 @@ void Tally::fill_waits(Summary& summary, std::span<const std::string> class_name
                    [](const WaitGroup& a, const WaitGroup& b) { return a.tasks > b.tasks; });
   summary.waits.clear();
   for (const bool placed : {false, true}) {
-    for (const auto& [position, told] : waits_.kept()) {
-      if (!told || told->wait.launched != placed) continue;
-      summary.waits.push_back(report_of(told->wait, told->reason, summary, class_names));
+    for (const auto& [position, reported] : waits_.kept()) {
+      if (!reported || reported->wait.launched != placed) continue;
+      summary.waits.push_back(report_of(reported->wait, reported->reason, summary, class_names));
     }
   }
 }

@@ -52,7 +52,7 @@ class Tally final : public Census {
 
   // Merges all waits of each preempted task into a single waiting time. Call this after
   // still_waiting() and still_starting().
-  void join_waits(Time end);
+  void merge_waits(Time end);
 
   // From now on, also reports waits and launch latencies to `parts`. `clock` returns the time since
   // the start of the run. Both must stay valid as long as this object is used.
@@ -73,7 +73,7 @@ class Tally final : public Census {
 
   // From now on, also asks `victims` whether a task waited for preempted tasks to end. `victims`
   // must outlive this object.
-  void consult(const VictimWatch& victims) { victims_ = &victims; }
+  void set_victim_watch(const VictimWatch& victims) { victims_ = &victims; }
 
   // Records why the allocator currently withholds free resources from one demand of a framework.
   // Pass nullopt if it withholds nothing.
@@ -119,12 +119,12 @@ class Tally final : public Census {
   std::function<Duration()> clock_;
   Times times_;
   std::vector<Times> times_of_;
-  struct Told {
+  struct ReportedWait {
     Wait wait;
     std::string reason;
   };
   // A sample of the individual waits. An element is null if the summary will never list that wait.
-  Sample<std::shared_ptr<const Told>> waits_;
+  Sample<std::shared_ptr<const ReportedWait>> waits_;
   bool lists_few_ = false;
   // The number of waits of placed tasks so far, indexed by how many halvings of the sample each
   // wait survives. See Sample::halvings_of_next().
@@ -138,6 +138,6 @@ TaskCounts task_counts(const Census::Counts& counts);
 
 // Returns the main reason why a task waited, which is the obstacle that applied to the most agents.
 // Returns `too-large`, `wrong-model` or `ruled-out` if no agent can ever run the task.
-std::string main_reason(const ClassObstacles& obstacles);
+std::string main_reason(const ClassObstacles& reasons);
 
 }  // namespace meseta::planning

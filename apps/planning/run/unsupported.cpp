@@ -127,23 +127,24 @@ class Stripper {
 
 // Returns how many tasks with the given CPUs and memory fit into the cluster. Both amounts are in
 // thousandths.
-std::uint64_t room_for(const Scenario& scenario, std::int64_t cpus, std::int64_t mem) {
-  std::uint64_t room = 0;
+std::uint64_t capacity_for(const Scenario& scenario, std::int64_t cpus, std::int64_t mem) {
+  std::uint64_t capacity = 0;
   for (const AgentClass& agents : scenario.cluster) {
     const Resources each = unwrap(parse_resources(agents.resources));
     std::int64_t fit = std::numeric_limits<std::int32_t>::max();
     if (cpus > 0) fit = std::min(fit, each.cpus().milli / cpus);
     if (mem > 0) fit = std::min(fit, each.mem().milli / mem);
-    room += agents.count * static_cast<std::uint64_t>(fit);
+    capacity += agents.count * static_cast<std::uint64_t>(fit);
   }
-  return room;
+  return capacity;
 }
 
 // Returns the largest number of tasks that one framework can run at the same time.
 std::uint64_t tasks_at_once(const Scenario& scenario, const FrameworkSpec& framework) {
   const auto of = [&](std::uint32_t tasks, const TaskShape& shape) {
     const Resources each = unwrap(parse_resources(shape.resources));
-    return std::min<std::uint64_t>(tasks, room_for(scenario, each.cpus().milli, each.mem().milli));
+    return std::min<std::uint64_t>(tasks,
+                                   capacity_for(scenario, each.cpus().milli, each.mem().milli));
   };
   if (framework.service) return of(framework.service->instances, framework.service->task);
   if (framework.batch) return of(framework.batch->tasks, framework.batch->task);
@@ -156,7 +157,7 @@ std::uint64_t tasks_at_once(const Scenario& scenario, const FrameworkSpec& frame
     tasks += job.tasks;
     cpus = std::min(cpus, job.cpus_milli);
   }
-  return std::min(tasks, room_for(scenario, cpus, 0));
+  return std::min(tasks, capacity_for(scenario, cpus, 0));
 }
 
 void check_size(const Scenario& scenario, std::vector<Unsupported>& found) {

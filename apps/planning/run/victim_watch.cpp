@@ -7,7 +7,7 @@
 
 namespace meseta::planning {
 
-Duration VictimWatch::Clearing::until(Time time) const {
+Duration VictimWatch::EvictionPeriods::until(Time time) const {
   const auto later = std::partition_point(spans.begin(), spans.end(),
                                           [time](const Span& span) { return span.begin <= time; });
   if (later == spans.begin()) return {};
@@ -15,7 +15,7 @@ Duration VictimWatch::Clearing::until(Time time) const {
   return span.before + (std::min(span.end, time) - span.begin);
 }
 
-void VictimWatch::see(const Event& event, Time now) {
+void VictimWatch::observe(const Event& event, Time now) {
   now_ = now;
   if (!event.body.is<KillTask>()) return;
   const KillTask& kill = event.as<KillTask>();
@@ -29,8 +29,8 @@ void VictimWatch::preempted(const TaskId& task, const Ref<PreemptionCause>& caus
   victim.cause = cause;
   const std::uint32_t* const claimant = census_.find(cause->framework);
   if (claimant == nullptr) return;
-  Clearing& clearing = clearings_[{*claimant, cause->shape}];
-  victim.clearing = &clearing;
+  EvictionPeriods& clearing = periods_[{*claimant, cause->shape}];
+  victim.periods = &clearing;
   if (clearing.victims++ == 0) clearing.spans.push_back({now, kTimeMax, clearing.until(now)});
 }
 
@@ -63,15 +63,15 @@ void VictimWatch::gone(const Run& run, Time now) {
   const TaskId id{run.framework, run.task.name};
   const Victim* const victim = tasks_.find(id);
   if (victim == nullptr) return;
-  Clearing* const clearing = victim->clearing;
+  EvictionPeriods* const clearing = victim->periods;
   if (clearing != nullptr && --clearing->victims == 0) clearing->spans.back().end = now;
   tasks_.erase(id);
 }
 
 // A scenario's frameworks use the index of a demand as the name of its shape.
 bool VictimWatch::explains(const Census::Wait& wait) const {
-  const auto found = clearings_.find({wait.framework, Text(std::to_string(wait.demand))});
-  if (found == clearings_.end()) return false;
+  const auto found = periods_.find({wait.framework, Text(std::to_string(wait.demand))});
+  if (found == periods_.end()) return false;
   const Duration cleared = found->second.until(now_) - found->second.until(now_ - wait.waited);
   return cleared + cleared > wait.waited;
 }

@@ -30,7 +30,7 @@ class VictimWatch final : public Checker {
 
   // Must be called after each event. `now` is the simulator's true time, not the time on a node's
   // clock.
-  void see(const Event& event, Time now);
+  void observe(const Event& event, Time now);
 
   void launched(const Run& run, Time now) override;
   void preempted(const TaskId& task, const Ref<PreemptionCause>& cause, Time now) override;
@@ -58,7 +58,7 @@ class VictimWatch final : public Checker {
   };
   // The periods during which at least one preempted task was shutting down to free capacity for one
   // shape of demand.
-  struct Clearing {
+  struct EvictionPeriods {
     struct Span {
       Time begin;
       Time end;
@@ -71,7 +71,7 @@ class VictimWatch final : public Checker {
   };
   struct Victim {
     Ref<PreemptionCause> cause;
-    Clearing* clearing = nullptr;
+    EvictionPeriods* periods = nullptr;
   };
 
   struct TaskHash {
@@ -91,7 +91,7 @@ class VictimWatch final : public Checker {
   std::map<std::optional<std::uint32_t>, Losses> losses_;
   // The periods of preemption, keyed by the framework and the shape for which the tasks were
   // preempted.
-  std::map<std::pair<std::uint32_t, Text>, Clearing> clearings_;
+  std::map<std::pair<std::uint32_t, Text>, EvictionPeriods> periods_;
 };
 
 }  // namespace meseta::planning

@@ -4,7 +4,7 @@
 
 namespace meseta::planning {
 
-AgentPools::AgentPools(const Arrangement& cluster, const Reach& reach) {
+AgentPools::AgentPools(const Arrangement& cluster, const EligibleAgents& reach) {
   const ClusterState& state = cluster.state();
   const placement::RuleIndex& rules = cluster.rule_index();
   boost::disjoint_sets_with_storage<> pools(state.agents.size());

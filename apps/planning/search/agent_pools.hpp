@@ -15,7 +15,7 @@ namespace meseta::planning {
 
 struct AgentPools {
   // Computes the pools. All running tasks must still be on their agents in `cluster`.
-  AgentPools(const Arrangement& cluster, const Reach& reach);
+  AgentPools(const Arrangement& cluster, const EligibleAgents& reach);
 
   // Returns, for each pool, whether it has an agent that is not in `chosen`.
   [[nodiscard]] std::vector<bool> reduced_by(const Selection& chosen) const;

@@ -29,7 +29,7 @@ void avoid_architectures(placement::Rules& rules, const Architectures& avoided) 
                                true, join_texts(avoided, ",")});
 }
 
-std::optional<Architectures> keep_architectures(Scenario& scenario) {
+std::optional<Architectures> pin_architectures(Scenario& scenario) {
   std::set<std::string> offered;
   std::map<std::string_view, std::string> of_agent;
   for (const AgentClass& agents : scenario.cluster) {
@@ -64,7 +64,7 @@ std::optional<Architectures> keep_architectures(Scenario& scenario) {
   return others(used);
 }
 
-void open_architectures(Scenario& scenario) {
+void allow_new_architectures(Scenario& scenario) {
   for (AgentClass& agents : scenario.cluster) {
     if (agents.count > 0) continue;
     std::erase_if(agents.terms.taints,

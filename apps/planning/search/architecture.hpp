@@ -17,12 +17,12 @@ using Architectures = std::vector<std::string>;
 // which none of them runs today. Returns the architectures on which no task runs at all. Returns
 // nullopt and changes nothing if the cluster has only one architecture, or if no task runs on an
 // agent with this label.
-[[nodiscard]] std::optional<Architectures> keep_architectures(Scenario& scenario);
+[[nodiscard]] std::optional<Architectures> pin_architectures(Scenario& scenario);
 // Adds a constraint against the `avoided` architectures to `rules`. Rules that already name an
 // architecture, and rules with `every_agent`, stay unchanged.
 void avoid_architectures(placement::Rules& rules, const Architectures& avoided);
 // Allows tasks on agent classes whose architecture the cluster does not have yet, by removing the
 // taint with which the import blocks these classes.
-void open_architectures(Scenario& scenario);
+void allow_new_architectures(Scenario& scenario);
 
 }  // namespace meseta::planning

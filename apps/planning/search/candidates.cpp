@@ -14,23 +14,23 @@ Covering::Row row_of_supply(const Supply& supply, const Candidates& candidates) 
   Covering::Row row{std::vector<double>(candidates.columns.size()), supply.needs};
   double smallest = supply.needs;
   double largest_fixed = 0;
-  for (std::size_t agent = 0; agent < supply.gives.size(); ++agent) {
-    const double gives = supply.gives[agent];
+  for (std::size_t agent = 0; agent < supply.per_agent.size(); ++agent) {
+    const double gives = supply.per_agent[agent];
     if (gives == 0) continue;
     smallest = std::min(smallest, gives);
     if (const std::uint32_t column = candidates.column_of[agent]; column != kNowhere) {
-      row.gives[column] = std::max(row.gives[column], gives);
+      row.coefficients[column] = std::max(row.coefficients[column], gives);
     } else if (candidates.fixed[agent]) {
       row.needs -= gives;
       largest_fixed = std::max(largest_fixed, gives);
     }
   }
-  if (supply.less_a_domain) row.needs += std::max(smallest, largest_fixed);
+  if (supply.survives_domain_loss) row.needs += std::max(smallest, largest_fixed);
   if (row.needs <= 0 || row.needs > 1e15) return row;
   // Whole agents can only supply a multiple of the greatest common divisor of their amounts, so the
   // requirement can be rounded up to such a multiple.
   std::int64_t unit = 0;
-  for (double& gives : row.gives) {
+  for (double& gives : row.coefficients) {
     gives = std::min(gives, row.needs);
     unit = std::gcd(unit, static_cast<std::int64_t>(gives));
   }
@@ -41,18 +41,18 @@ Covering::Row row_of_supply(const Supply& supply, const Candidates& candidates) 
 
 // Returns true if every mix that satisfies the constraint `strong` also satisfies `weak`.
 bool row_implies(const Covering::Row& strong, const Covering::Row& weak) {
-  return std::ranges::equal(strong.gives, weak.gives,
+  return std::ranges::equal(strong.coefficients, weak.coefficients,
                             [&](double a, double b) { return a * weak.needs <= b * strong.needs; });
 }
 
 }  // namespace
 
-Candidates::Candidates(const Arrangement& cluster, const Reach& reach, const Survival& survival,
-                       const Options& options)
+Candidates::Candidates(const Arrangement& cluster, const EligibleAgents& reach,
+                       const DomainLossCheck& survival, const Options& options)
     : fixed(options.fixed),
       optional(options.optional),
       column_of(fixed.size(), kNowhere),
-      supplies(supplies_of(cluster, reach, survival, options.tolerated)) {
+      supplies(supplies_of(cluster, reach, survival, options.unplaced_max)) {
   const ClusterState& state = cluster.state();
   std::vector<std::vector<std::uint32_t>> groups(fixed.size());
   for (std::uint32_t group = 0; group < reach.groups.size(); ++group) {
@@ -61,9 +61,9 @@ Candidates::Candidates(const Arrangement& cluster, const Reach& reach, const Sur
   std::map<std::tuple<std::uint32_t, bool, std::vector<std::uint32_t>>, std::uint32_t> known;
   for (const std::uint32_t agent : optional) {
     const ClusterState::Host& host = state.agents[agent];
-    const auto [found, added] = known.try_emplace(
-        {options.singly ? agent : host.of_class, host.overcommitted, std::move(groups[agent])},
-        static_cast<std::uint32_t>(columns.size()));
+    const auto [found, added] = known.try_emplace({options.column_per_agent ? agent : host.of_class,
+                                                   host.overcommitted, std::move(groups[agent])},
+                                                  static_cast<std::uint32_t>(columns.size()));
     if (added) {
       columns.emplace_back();
       covering.prices.push_back(options.prices[host.of_class]);

@@ -17,14 +17,14 @@ struct Candidates {
     // The agents that the search may choose or omit, with the preferred agents first.
     std::vector<std::uint32_t> optional;
     std::vector<std::int64_t> prices;  // The price of one agent of each class.
-    bool singly = false;               // If true, each optional agent gets a column of its own.
+    bool column_per_agent = false;     // If true, each optional agent gets a column of its own.
     // The number of tasks that may be left unplaced. See supplies_of().
-    std::uint64_t tolerated = 0;
+    std::uint64_t unplaced_max = 0;
   };
 
   // All fixed and optional agents must currently be present in `cluster`.
-  Candidates(const Arrangement& cluster, const Reach& reach, const Survival& survival,
-             const Options& options);
+  Candidates(const Arrangement& cluster, const EligibleAgents& reach,
+             const DomainLossCheck& survival, const Options& options);
 
   // Returns the fixed agents plus the first `mix[j]` agents of each column j. A column that has
   // fewer agents contributes all of them.

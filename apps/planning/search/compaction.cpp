@@ -59,7 +59,7 @@ Scenario with_first_agents(Scenario scenario, std::uint32_t count) {
 }
 
 // Removes the tasks that no agent could run even if it were empty, and returns their number.
-std::uint64_t drop_hopeless_tasks(ClusterState& state) {
+std::uint64_t drop_unplaceable_tasks(ClusterState& state) {
   std::vector<bool> possible(state.shapes.size());
   const auto could_run = [&](std::uint32_t index, std::uint32_t agent) {
     const ClusterState::Shape& shape = state.shapes[index];
@@ -136,7 +136,7 @@ Result<Compaction> compact_simulated(const RunPlan& plan, std::uint64_t seed,
 
 Compaction compact_recorded(ClusterState state, std::uint64_t seed, const CompactionRules& rules) {
   Compaction found{.by_class = std::vector<std::uint32_t>(state.scenario.cluster.size()),
-                   .hopeless = drop_hopeless_tasks(state)};
+                   .hopeless = drop_unplaceable_tasks(state)};
   for (ClusterState::Host& host : state.agents) {
     host.free = host.total;
     host.overcommitted = false;
@@ -161,7 +161,7 @@ Compaction compact_recorded(ClusterState state, std::uint64_t seed, const Compac
   const auto unplaced_without = [&](std::span<const std::uint32_t> agents,
                                     std::uint64_t tolerated) {
     cluster.roll_back(0);
-    return lose(cluster, agents, {.tolerated = tolerated, .gone = true}, waiting).unplaced;
+    return lose(cluster, agents, {.unplaced_max = tolerated, .gone = true}, waiting).unplaced;
   };
   found.pending = unplaced_without({}, found.tasks);
   found.allowed = std::max(found.allowed, found.pending);

@@ -29,10 +29,10 @@ class DualSimplex {
     for (std::size_t j = 0; j < width_; ++j) limits_[j] = range.most[j] - range.least[j];
     for (std::size_t i = 0; i < covering.rows.size(); ++i) {
       const Covering::Row& row = covering.rows[i];
-      const double given = row.given_by(range.least);
+      const double given = row.supplied_by(range.least);
       if (row.is_met_with(given)) continue;
       basic_.push_back(width_ + i);
-      lines_.emplace_back(row.gives).push_back(given - row.needs);
+      lines_.emplace_back(row.coefficients).push_back(given - row.needs);
       for (double& entry : lines_.back()) entry /= row.needs;
     }
   }
@@ -120,8 +120,9 @@ Int128 bound_by_duals(const Covering& covering, const MixRange& range,
   for (std::size_t i = 0; i < duals.size(); ++i) {
     if (duals[i] == 0) continue;
     const Covering::Row& row = covering.rows[i];
-    above += duals[i] * (1 - 1e-9 - row.given_by(range.least) / row.needs);
-    for (std::size_t j = 0; j < rest.size(); ++j) rest[j] -= duals[i] * row.gives[j] / row.needs;
+    above += duals[i] * (1 - 1e-9 - row.supplied_by(range.least) / row.needs);
+    for (std::size_t j = 0; j < rest.size(); ++j)
+      rest[j] -= duals[i] * row.coefficients[j] / row.needs;
   }
   std::int64_t unit = 0;
   for (std::size_t j = 0; j < rest.size(); ++j) {
@@ -136,8 +137,8 @@ Int128 bound_by_duals(const Covering& covering, const MixRange& range,
 
 }  // namespace
 
-double Covering::Row::given_by(const Mix& mix) const {
-  return std::inner_product(gives.begin(), gives.end(), mix.begin(), 0.0);
+double Covering::Row::supplied_by(const Mix& mix) const {
+  return std::inner_product(coefficients.begin(), coefficients.end(), mix.begin(), 0.0);
 }
 
 Int128 Covering::price_of(const Mix& mix) const {
@@ -148,7 +149,7 @@ Int128 Covering::price_of(const Mix& mix) const {
 
 const Covering::Row* Covering::unmet_by(const Mix& mix) const {
   for (const Row& row : rows) {
-    if (!row.is_met_with(row.given_by(mix))) return &row;
+    if (!row.is_met_with(row.supplied_by(mix))) return &row;
   }
   return nullptr;
 }
@@ -160,7 +161,7 @@ Covering::Relaxed Covering::relax(const MixRange& within, Effort& effort) const 
   std::size_t steps = 20 * (rows.size() + prices.size());
   while (steps > 0 && !effort.spent() && simplex.step(effort)) --steps;
   Relaxed relaxed{simplex.agents()};
-  relaxed.bound = bound_by_duals(*this, within, simplex.duals(), relaxed.overprices);
+  relaxed.bound = bound_by_duals(*this, within, simplex.duals(), relaxed.reduced_costs);
   for (std::size_t j = 0; j < prices.size(); ++j) relaxed.mix[j] += within.least[j];
   return relaxed;
 }

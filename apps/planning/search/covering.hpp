@@ -33,10 +33,10 @@ struct Covering {
   // One constraint of the program: the chosen agents must together supply at least `needs`.
   struct Row {
     // For each column, the amount that one agent supplies. No amount is negative.
-    std::vector<double> gives;
+    std::vector<double> coefficients;
     double needs = 0;  // The required total, which must be positive.
 
-    [[nodiscard]] double given_by(const Mix& mix) const;
+    [[nodiscard]] double supplied_by(const Mix& mix) const;
     [[nodiscard]] bool is_met_with(double given) const { return given >= needs * (1 - 1e-10); }
   };
   // The solution of the linear relaxation: the cheapest mix if fractional agents were allowed.
@@ -47,7 +47,7 @@ struct Covering {
     Int128 bound = 0;
     // For each column, the reduced cost: the agent's price minus the value of what it supplies to
     // the constraints.
-    std::vector<double> overprices = {};
+    std::vector<double> reduced_costs = {};
   };
 
   std::vector<std::int64_t> prices;

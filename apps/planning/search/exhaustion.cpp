@@ -15,30 +15,31 @@ constexpr Site kTriedStage{"plan.tried_stage"};
 
 }  // namespace
 
-bool looks_beyond_agent(const placement::Rules& rules) {
+bool depends_on_other_agents(const placement::Rules& rules) {
   return !rules.spread.empty() || !rules.affinity.empty() ||
          std::ranges::any_of(rules.anti_affinity, [](const placement::Neighbours& others) {
            return others.per != "hostname" && others.per != "kubernetes.io/hostname";
          });
 }
 
-Exhaustion::Exhaustion(Arrangement& cluster, const std::vector<bool>& marked, Proof& proof)
+ExhaustiveSearch::ExhaustiveSearch(Arrangement& cluster, const std::vector<bool>& marked,
+                                   Proof& proof)
     : cluster_(cluster), marked_(marked), proof_(proof) {
   proof_.effort.spend(cluster.state().agents.size() / 8);
   for (std::uint32_t agent = 0; agent < cluster.state().agents.size(); ++agent) {
-    if (!cluster.open(agent)) continue;
+    if (!cluster.is_open(agent)) continue;
     open_.push_back(agent);
     // If an agent has reservations, Arrangement chooses which of them a task uses, as it does for
     // GPU cards. The other choices are not tried, so the search is incomplete.
     if (!cluster.free(agent).simple() && !cluster.free(agent).reserved().empty())
-      proof_.gaps = true;
+      proof_.incomplete = true;
   }
 }
 
-bool Exhaustion::place(std::span<const std::uint32_t> tasks, std::uint32_t stage,
-                       const std::function<bool(const std::vector<Move>&)>& then) {
+bool ExhaustiveSearch::place(std::span<const std::uint32_t> tasks, std::uint32_t stage,
+                             const std::function<bool(const std::vector<Move>&)>& then) {
   if (tasks.size() > kTasksMax) {
-    proof_.gaps = true;
+    proof_.incomplete = true;
     return false;
   }
   const auto needs_of = [&](std::uint32_t task) -> const DemandShape& {
@@ -47,9 +48,9 @@ bool Exhaustion::place(std::span<const std::uint32_t> tasks, std::uint32_t stage
   Round round{{}, {}, stage, true, then};
   for (const std::uint32_t task : tasks) {
     round.left.push_back({.task = task, .from = cluster_.agent_of(task)});
-    if (looks_beyond_agent(cluster_.rules_of(task))) round.any_order = false;
+    if (depends_on_other_agents(cluster_.rules_of(task))) round.any_order = false;
     if (needs_of(task).resources.gpus() != Quantity::whole(needs_of(task).cards))
-      proof_.gaps = true;
+      proof_.incomplete = true;
   }
   std::ranges::stable_sort(round.left, std::greater<>(), [&](const Move& move) {
     const Resources& needs = needs_of(move.task).resources;
@@ -62,18 +63,18 @@ bool Exhaustion::place(std::span<const std::uint32_t> tasks, std::uint32_t stage
   return found;
 }
 
-bool Exhaustion::is_stranded(std::uint32_t task) {
+bool ExhaustiveSearch::is_stranded(std::uint32_t task) {
   const std::uint32_t shape = cluster_.shape_of(task);
   return cluster_.agent_of(task) == kNowhere &&
          std::ranges::none_of(open_, [&](std::uint32_t agent) {
            proof_.effort.spend(1);
            const auto violation = cluster_.violation(shape, agent);
            return (!violation || violation->rule >= placement::Rule::Spread) &&
-                  cluster_.cut(shape, agent);
+                  cluster_.resources_for(shape, agent);
          });
 }
 
-bool Exhaustion::extend(Round& round) {
+bool ExhaustiveSearch::extend(Round& round) {
   if (proof_.effort.spent() ||
       !seen_.insert(hash_ + Choices(0).choose(kTriedStage, round.stage, 1)).second) {
     return false;
@@ -83,7 +84,7 @@ bool Exhaustion::extend(Round& round) {
   // If a disruption budget delays some evictions, only one order of the evictions is tried, so the
   // search may be incomplete.
   if (!evict_within_budgets(cluster_, round.left, round.done.size()) && !round.any_order)
-    proof_.gaps = true;
+    proof_.incomplete = true;
   if (std::ranges::none_of(round.left, [&](const Move& move) { return is_stranded(move.task); })) {
     for (std::size_t i = 0; i < round.left.size(); ++i) {
       if (cluster_.agent_of(round.left[i].task) != kNowhere) continue;
@@ -95,7 +96,7 @@ bool Exhaustion::extend(Round& round) {
   return false;
 }
 
-bool Exhaustion::extend_with(Round& round, std::size_t which) {
+bool ExhaustiveSearch::extend_with(Round& round, std::size_t which) {
   const Move move = round.left[which];
   const auto at = static_cast<std::ptrdiff_t>(which);
   round.left.erase(round.left.begin() + at);

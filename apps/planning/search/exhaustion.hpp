@@ -1,5 +1,5 @@
-// Exhaustion is an exhaustive search for a placement of a few tasks. It tries every assignment to
-// agents, and also every order of the tasks if the order can matter.
+// ExhaustiveSearch is an exhaustive search for a placement of a few tasks. It tries every
+// assignment to agents, and also every order of the tasks if the order can matter.
 #pragma once
 
 #include <cstdint>
@@ -15,9 +15,9 @@ namespace meseta::planning {
 
 // Returns true if, under these rules, the agents that a task may use can depend on the tasks on
 // other agents.
-[[nodiscard]] bool looks_beyond_agent(const placement::Rules& rules);
+[[nodiscard]] bool depends_on_other_agents(const placement::Rules& rules);
 
-class Exhaustion {
+class ExhaustiveSearch {
  public:
   static constexpr std::size_t kTasksMax = 40;
 
@@ -25,14 +25,14 @@ class Exhaustion {
   struct Proof {
     Effort effort;
     // True if some placement was not tried, so that a failed search proves nothing.
-    bool gaps = false;
+    bool incomplete = false;
 
-    [[nodiscard]] bool holds() const { return !gaps && !effort.spent(); }
+    [[nodiscard]] bool holds() const { return !incomplete && !effort.spent(); }
   };
 
   // Tasks with the same shape are treated as interchangeable only if they have the same value in
   // `marked`. All arguments must outlive this object.
-  Exhaustion(Arrangement& cluster, const std::vector<bool>& marked, Proof& proof);
+  ExhaustiveSearch(Arrangement& cluster, const std::vector<bool>& marked, Proof& proof);
 
   // Searches for a placement of `tasks` for which the callback `then` returns true. On success,
   // returns true and leaves the tasks placed. Otherwise the cluster is unchanged. Tasks that are

@@ -23,33 +23,33 @@ constexpr std::uint32_t kFewestEffortPercent = 2;
 constexpr Duration kWaitSlack = seconds(2);
 constexpr Duration kNeverEnds = days(36'500);
 
-// Returns a lower bound for the number of agents that the tasks of `state` need, if `tolerated`
+// Returns a lower bound for the number of agents that the tasks of `state` need, if `unplaced_max`
 // tasks may stay unplaced. Tasks that no agent can run are ignored.
 std::uint64_t bound_of_agents(const ClusterState& state, std::uint64_t tolerated,
                               std::uint32_t copies) {
   Arrangement cluster(state);
-  const Reach reach(cluster);
+  const EligibleAgents reach(cluster);
   for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
     if (cluster.agent_of(task) != kNowhere && !cluster.rules_of(task).every_agent)
       cluster.evict(task);
   }
   Candidates::Options choice{.fixed = Selection(state.agents.size()),
                              .prices = std::vector<std::int64_t>(state.scenario.cluster.size(), 1),
-                             .tolerated = tolerated};
+                             .unplaced_max = tolerated};
   for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent)
     choice.optional.push_back(agent);
-  Covering covering = Candidates(cluster, reach, Survival(state, {}), choice).covering;
+  Covering covering = Candidates(cluster, reach, DomainLossCheck(state, {}), choice).covering;
   for (std::uint32_t& most : covering.range.most) most *= copies;
   Effort effort{kFewestBoundSteps};
   return static_cast<std::uint64_t>(std::clamp<Int128>(MixQueue(covering, effort).bound(), 1,
                                                        covering.price_of(covering.range.most) + 1));
 }
 
-// SureRuns collects the period during which each task must be running, unless the task counts as
-// pending.
-class SureRuns {
+// MandatoryRuns collects the period during which each task must be running, unless the task counts
+// as pending.
+class MandatoryRuns {
  public:
-  SureRuns(ClusterState& state, Duration wait)
+  MandatoryRuns(ClusterState& state, Duration wait)
       : state_(state),
         wait_(wait + kWaitSlack),
         end_(state.scenario.duration.value_or(kNeverEnds)) {
@@ -85,7 +85,7 @@ class SureRuns {
 
   // Replaces the tasks of the state with the tasks that must be running when the demand for the
   // resource `name` is highest.
-  void show_peak(KnownName name) {
+  void load_peak_tasks(KnownName name) {
     std::vector<std::pair<Duration, Int128>> changes;
     for (const Run& run : runs_) {
       const Int128 amount =
@@ -164,7 +164,7 @@ FewestAgents fewest_simulated(const Scenario& scenario, std::uint64_t seed,
       std::ranges::any_of(scenario.rules, &placement::Rules::every_agent))
     return {};
   ClusterState state(scenario);
-  SureRuns runs(state, rules.wait);
+  MandatoryRuns runs(state, rules.wait);
   std::uint32_t framework = 0;
   for (const FrameworkSpec& spec : scenario.frameworks) {
     for (std::uint32_t i = 0; i < spec.count; ++i, ++framework) {
@@ -173,7 +173,7 @@ FewestAgents fewest_simulated(const Scenario& scenario, std::uint64_t seed,
   }
   FewestAgents fewest;
   for (const KnownName name : {KnownName::Cpus, KnownName::Mem, KnownName::Gpus}) {
-    runs.show_peak(name);
+    runs.load_peak_tasks(name);
     fewest.bound = std::max(
         fewest.bound, bound_of_agents(state, drawn.allowed + drawn.hopeless, rules.copies_max));
   }

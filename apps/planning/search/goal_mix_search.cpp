@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::int64_t kGoalQueueSteps = 50'000'000;
 
-std::vector<std::size_t> dearest_first(const Covering& choice) {
+std::vector<std::size_t> costliest_first(const Covering& choice) {
   std::vector<std::size_t> order(choice.prices.size());
   std::iota(order.begin(), order.end(), 0);
   std::ranges::stable_sort(order, std::greater<>(), [&](auto i) { return choice.prices[i]; });
@@ -56,7 +56,7 @@ Result<bool> GoalMixSearch::passes_if_spread(const Mix& totals) {
   return passes(*placed);
 }
 
-const Mix* GoalMixSearch::larger_miss(const Mix& totals) const {
+const Mix* GoalMixSearch::larger_failed_mix(const Mix& totals) const {
   const Mix* largest = nullptr;
   for (const auto& [other, placed] : placed_of_) {
     if (std::ranges::equal(totals, other, std::less_equal<>()) && trials_.has_missed(placed))
@@ -65,17 +65,17 @@ const Mix* GoalMixSearch::larger_miss(const Mix& totals) const {
   return largest;
 }
 
-Result<void> GoalMixSearch::cut_down(Mix totals) {
+Result<void> GoalMixSearch::minimize(Mix totals) {
   const auto good = passes_if_spread(totals);
   TRY(good);
   if (!*good) return {};
-  for (const std::size_t i : dearest_first(by_class_)) {
+  for (const std::size_t i : costliest_first(by_class_)) {
     const std::uint32_t least = by_class_.range.least[i];
     const std::int64_t last = totals[i] - least;
     const auto first = first_true(last, std::nullopt, [&](std::int64_t more) -> Result<bool> {
       if (more == last) return true;
       totals[i] = least + static_cast<std::uint32_t>(more);
-      return larger_miss(totals) != nullptr ? Result<bool>(false) : passes_if_spread(totals);
+      return larger_failed_mix(totals) != nullptr ? Result<bool>(false) : passes_if_spread(totals);
     });
     TRY(first);
     totals[i] = least + static_cast<std::uint32_t>(*first);
@@ -119,7 +119,7 @@ Result<void> GoalMixSearch::start() {
   for (std::size_t i = 0; i < range.most.size(); ++i)
     totals.push_back(std::min(offers_.columns[i].count, range.most[i]));
   for (Mix before; !found_.mix && totals != before;) {
-    TRY(cut_down(totals));
+    TRY(minimize(totals));
     before = totals;
     for (std::size_t i = 0; i < totals.size(); ++i) add_agents(totals, i, totals[i] + 1);
   }
@@ -127,7 +127,7 @@ Result<void> GoalMixSearch::start() {
     const Int128 money = ceiling() - 1 - by_class_.price_of(range.least);
     totals = range.least;
     if (by_class_.prices[i] > 0) add_agents(totals, i, money / by_class_.prices[i]);
-    if (larger_miss(totals) == nullptr) TRY(cut_down(totals));
+    if (larger_failed_mix(totals) == nullptr) TRY(minimize(totals));
   }
   return {};
 }
@@ -137,14 +137,14 @@ Result<void> GoalMixSearch::try_largest() {
   MixQueue queue(by_class_, effort);
   while (const auto totals = queue.front(ceiling())) {
     effort.spend(placed_of_.size() + std::accumulate(totals->begin(), totals->end(), 0ULL));
-    if (const Mix* const miss = larger_miss(*totals)) {
+    if (const Mix* const miss = larger_failed_mix(*totals)) {
       queue.drop({by_class_.range.least, *miss});
     } else if (!spread_.place(*totals)) {
       queue.drop({*totals, by_class_.range.most});
     } else if (exhausted() || (!found_.mix && std::ranges::max(*totals) > options_.guess_max)) {
       break;
     } else {
-      TRY(cut_down(grown(*totals, ceiling() - 1 - by_class_.price_of(*totals))));
+      TRY(minimize(grown(*totals, ceiling() - 1 - by_class_.price_of(*totals))));
     }
   }
   found_.assumed_bound = queue.bound();
@@ -154,7 +154,7 @@ Result<void> GoalMixSearch::try_largest() {
 Result<void> GoalMixSearch::trim_sites() {
   if (!found_.mix) return {};
   Mix placed = *found_.mix;
-  for (const std::size_t i : dearest_first(by_column_)) {
+  for (const std::size_t i : costliest_first(by_column_)) {
     const std::uint32_t least = by_column_.range.least[i];
     const std::int64_t last = placed[i] - least;
     const auto first = first_true(last, last, [&](std::int64_t more) -> Result<bool> {
@@ -211,7 +211,7 @@ Result<GoalMixSearch::Found> GoalMixSearch::run() {
     // If a mix meets the goals although a larger mix has missed them, the assumptions behind
     // `assumed_bound` are false for this scenario.
     if (step != &GoalMixSearch::try_largest && found_.mix &&
-        larger_miss(offers_.totals_of(*found_.mix)) != nullptr) {
+        larger_failed_mix(offers_.totals_of(*found_.mix)) != nullptr) {
       found_.assumed_bound = 0;
     }
   }

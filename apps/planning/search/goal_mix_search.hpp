@@ -55,8 +55,8 @@ class GoalMixSearch {
   // Spreads `totals` evenly over the sites, and returns true if that mix passes the quick test.
   // Returns false if the sites do not have enough free places.
   [[nodiscard]] Result<bool> passes_if_spread(const Mix& totals);
-  [[nodiscard]] Result<void> cut_down(Mix totals);
-  [[nodiscard]] const Mix* larger_miss(const Mix& totals) const;
+  [[nodiscard]] Result<void> minimize(Mix totals);
+  [[nodiscard]] const Mix* larger_failed_mix(const Mix& totals) const;
   // Returns `totals` with as many additional agents as `money` can buy and the sites have free
   // places for.
   [[nodiscard]] Mix grown(Mix totals, Int128 money) const;

@@ -25,7 +25,7 @@ class LikelyBuyer {
         cluster_(state_),
         reach_(reach_of_all()),
         survival_(state_, options.domains) {
-    for (const ExposedTask& one : packed.exposed) survival_.excused[one.task] = true;
+    for (const ExposedTask& one : packed.exposed) survival_.exempt[one.task] = true;
   }
 
   // Returns, for each class, the number of new agents that the best packing needs.
@@ -45,7 +45,7 @@ class LikelyBuyer {
       for (std::uint32_t n = 0; n < added[wanted]; ++n) {
         std::size_t best = wanted;
         for (std::size_t i = 0; i < mix.size(); ++i) {
-          if (size_of(i) < size_of(best) && mix[i] < spares_[i].size() && are_twins(i, wanted))
+          if (size_of(i) < size_of(best) && mix[i] < spares_[i].size() && are_equivalent(i, wanted))
             best = i;
         }
         ++mix[best];
@@ -58,22 +58,22 @@ class LikelyBuyer {
     cluster_.roll_back(0);
     LikelySelection::Options how = beginning_with(added);
     how.seeds = seeds;
-    const LikelySelection made = LikelySelection::of(cluster_, reach_, survival_, how);
+    const LikelySelection selection = LikelySelection::of(cluster_, reach_, survival_, how);
     Purchase found{.bound = packed_.bound,
-                   .failure = made.failure,
+                   .failure = selection.failure,
                    .exposed = packed_.exposed,
                    .too_small = packed_.too_small};
-    if (!made.chosen) return {std::move(found), made.seeds};
-    for (const Shrinking::Step& step : made.steps)
+    if (!selection.chosen) return {std::move(found), selection.seeds};
+    for (const Shrinking::Step& step : selection.steps)
       found.moves.insert(found.moves.end(), step.moves.begin(), step.moves.end());
-    found.moves.insert(found.moves.end(), made.placed.begin(), made.placed.end());
+    found.moves.insert(found.moves.end(), selection.placed.begin(), selection.placed.end());
     found.held_back = survival_.held_back(cluster_);
-    found.list_agents(cluster_, *made.chosen, options_.choice);
+    found.list_agents(cluster_, *selection.chosen, options_.choice);
     // The packing's lower bound does not hold if this price is below it. This can happen because
     // tasks that stay may be on agents that the packing could not have given them.
     if (found.price < found.bound)
       found.bound = options_.choice.price_of(options_.choice.range.least);
-    return {std::move(found), made.seeds};
+    return {std::move(found), selection.seeds};
   }
 
  private:
@@ -91,14 +91,14 @@ class LikelyBuyer {
     return state;
   }
 
-  Reach reach_of_all() {
+  EligibleAgents reach_of_all() {
     for (const std::vector<std::uint32_t>& agents : spares_) {
       for (const std::uint32_t agent : agents) cluster_.add(agent);
     }
-    return Reach(cluster_);
+    return EligibleAgents(cluster_);
   }
 
-  [[nodiscard]] bool are_twins(std::size_t a, std::size_t b) const {
+  [[nodiscard]] bool are_equivalent(std::size_t a, std::size_t b) const {
     const auto machine = [&](std::size_t i) {
       return std::tie(classes_[i].resources, classes_[i].price, classes_[i].terms.taints);
     };
@@ -142,8 +142,8 @@ class LikelyBuyer {
   std::vector<std::vector<std::uint32_t>> spares_;
   ClusterState state_;
   Arrangement cluster_;
-  Reach reach_;
-  Survival survival_;
+  EligibleAgents reach_;
+  DomainLossCheck survival_;
 };
 
 }  // namespace

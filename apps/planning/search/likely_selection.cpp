@@ -37,7 +37,7 @@ struct StrandedTask {
 // SchedulerTrial simulates what kube-scheduler does with one selection of agents and one seed.
 class SchedulerTrial {
  public:
-  SchedulerTrial(Arrangement& cluster, const Reach& reach, const Survival& survival,
+  SchedulerTrial(Arrangement& cluster, const EligibleAgents& reach, const DomainLossCheck& survival,
                  const LikelySelection::Options& options)
       : cluster_(cluster), survival_(survival), options_(options), scheduler_(cluster) {
     if (options.shrinks) pools_.emplace(cluster, reach);
@@ -50,9 +50,9 @@ class SchedulerTrial {
   }
 
   // Changes the cluster to have only the `chosen` agents, places the displaced and new tasks, and
-  // records the moves in `made`. Returns the tasks that could not be placed.
+  // records the moves in `selection`. Returns the tasks that could not be placed.
   std::vector<StrandedTask> change(const Selection& chosen, std::uint64_t seed,
-                                   LikelySelection& made) {
+                                   LikelySelection& selection) {
     const ClusterState& state = cluster_.state();
     scheduler_.use_seed(seed);
     for (std::uint32_t agent = 0; agent < chosen.size(); ++agent) {
@@ -68,7 +68,7 @@ class SchedulerTrial {
     for (const std::uint32_t agent : options_.leaving) {
       if (chosen[agent]) continue;
       const std::span one(&agent, 1);
-      made.steps.push_back(
+      selection.steps.push_back(
           {agent, noted(options_.shrinks ? drain(cluster_, one, how) : lose(cluster_, one, how))});
       cluster_.remove(agent);
     }
@@ -79,7 +79,7 @@ class SchedulerTrial {
       if (home == kNowhere ? !cluster_.rules_of(task).every_agent : chosen[home])
         fresh.push_back(task);
     }
-    made.placed = noted(place(cluster_, fresh, how));
+    selection.placed = noted(place(cluster_, fresh, how));
     return stranded;
   }
 
@@ -91,13 +91,13 @@ class SchedulerTrial {
     std::vector<StrandedTask> stranded = change(chosen, seed, unused);
     std::map<std::uint32_t, TasksByPool> left;
     for (std::uint32_t domain = 0; domain < survival_.domains.size(); ++domain) {
-      if (auto tasks = left_by_loss(domain); !tasks.empty()) left[domain] = std::move(tasks);
+      if (auto tasks = unplaced_after_loss(domain); !tasks.empty()) left[domain] = std::move(tasks);
     }
     cluster_.roll_back(0);
     const std::vector<bool> reduced = pools_ ? pools_->reduced_by(chosen) : std::vector{true};
     for (const auto& [domain, by_pool] : left) {
       const auto [today, added] = today_.try_emplace({seed, domain});
-      if (added && options_.shrinks) today->second = left_by_loss(domain);
+      if (added && options_.shrinks) today->second = unplaced_after_loss(domain);
       for (const auto& [pool, tasks] : by_pool) {
         std::vector<std::uint32_t>& known = today->second[pool];
         // A pool that keeps all its agents is the same as today, so this result is just another
@@ -122,9 +122,9 @@ class SchedulerTrial {
   }
 
   // Simulates the loss of a failure domain, and returns the unplaced tasks of each pool. Tasks in
-  // Survival::excused compete for capacity like all others. So for each excused task in a pool, any
-  // one task of that pool may stay unplaced without being returned.
-  TasksByPool left_by_loss(std::uint32_t domain) {
+  // DomainLossCheck::exempt compete for capacity like all others. So for each excused task in a
+  // pool, any one task of that pool may stay unplaced without being returned.
+  TasksByPool unplaced_after_loss(std::uint32_t domain) {
     const Arrangement::Mark before = cluster_.mark();
     const std::vector<std::uint32_t>& agents = survival_.domains[domain].agents;
     scheduler_.use_seed(scheduler_.seed());
@@ -138,7 +138,7 @@ class SchedulerTrial {
       left = unplaced_tasks(place(cluster_, left, how));
     }
     cluster_.roll_back(before);
-    const auto is_excused = [&](std::uint32_t task) -> bool { return survival_.excused[task]; };
+    const auto is_excused = [&](std::uint32_t task) -> bool { return survival_.exempt[task]; };
     std::map<std::uint32_t, std::int64_t> excused;
     for (const Move& move : moves.all) excused[pool_of(move.task)] += is_excused(move.task) ? 1 : 0;
     std::stable_partition(left.begin(), left.end(), is_excused);
@@ -150,7 +150,7 @@ class SchedulerTrial {
   }
 
   Arrangement& cluster_;
-  const Survival& survival_;
+  const DomainLossCheck& survival_;
   const LikelySelection::Options& options_;
   KubeScheduler scheduler_;
   // The pools of agents. Without a value, all agents count as pool 0.
@@ -162,7 +162,7 @@ class SchedulerTrial {
 
 class LikelySearch {
  public:
-  LikelySearch(Arrangement& cluster, const Reach& reach, const Survival& survival,
+  LikelySearch(Arrangement& cluster, const EligibleAgents& reach, const DomainLossCheck& survival,
                const LikelySelection::Options& options)
       : state_(cluster.state()),
         reach_(reach),
@@ -199,7 +199,7 @@ class LikelySearch {
  private:
   // A newly selected agent, with an estimate of what remains free after it receives some of the
   // unplaced tasks.
-  struct Room {
+  struct NewAgent {
     std::uint32_t agent = 0;
     Quantities free;
     std::set<std::uint32_t> shapes;
@@ -215,7 +215,7 @@ class LikelySearch {
   std::vector<StrandedTask> first_failure() {
     for (std::uint64_t done = 0; done == 0 || done < found_.seeds; ++done) {
       const std::uint64_t before = trial_.work();
-      auto stranded = trial_.run(chosen_, options_.seeds.first + next_seed_, found_.left_today);
+      auto stranded = trial_.run(chosen_, options_.seeds.first + next_seed_, found_.unplaced_today);
       if (found_.seeds == 0) found_.seeds = seeds_of_plan(options_.seeds, trial_.work() - before);
       if (!stranded.empty()) return stranded;
       next_seed_ = (next_seed_ + 1) % found_.seeds;
@@ -224,8 +224,8 @@ class LikelySearch {
   }
 
   [[nodiscard]] std::string reason_of(const StrandedTask& one) const {
-    return "kube-scheduler can leave " + task_words(state_, one.task) + " without a place" +
-           (one.lost == kNowhere ? "" : " " + survival_.after(one.lost));
+    return "kube-scheduler can leave " + task_label(state_, one.task) + " without a place" +
+           (one.lost == kNowhere ? "" : " " + survival_.after_loss_text(one.lost));
   }
 
   [[nodiscard]] bool can_help(std::uint32_t agent, const StrandedTask& one) const {
@@ -262,15 +262,15 @@ class LikelySearch {
   // Assigns the task to the first entry of `rooms` in which it fits, and returns false if there is
   // none. This is only an estimate: it ignores the tasks that the agent already has or that
   // kube-scheduler would also put there.
-  bool seat_in(std::vector<Room>& rooms, const StrandedTask& one) const {
+  bool assign_to(std::vector<NewAgent>& rooms, const StrandedTask& one) const {
     const std::uint32_t shape = state_.tasks[one.task].shape;
     const Quantities needs = state_.shapes[shape].needs.resources.scalars();
     const placement::Rules& rules = state_.rules(state_.shapes[shape].kind);
     const bool alone = !rules.anti_affinity.empty() || !rules.host_ports.empty();
-    for (Room& room : rooms) {
-      if (!can_help(room.agent, one) || !room.free.contains(needs)) continue;
-      if (alone && !room.shapes.insert(shape).second) continue;
-      room.free -= needs;
+    for (NewAgent& new_agent : rooms) {
+      if (!can_help(new_agent.agent, one) || !new_agent.free.contains(needs)) continue;
+      if (alone && !new_agent.shapes.insert(shape).second) continue;
+      new_agent.free -= needs;
       return true;
     }
     return false;
@@ -280,16 +280,16 @@ class LikelySearch {
   // many can help. Returns false if no remaining agent can help.
   bool take_agents(const std::vector<StrandedTask>& stranded, std::size_t least) {
     const std::size_t before = taken_.size();
-    std::vector<Room> empty;
-    std::vector<Room> rooms;
+    std::vector<NewAgent> empty;
+    std::vector<NewAgent> rooms;
     for (const StrandedTask& one : stranded) {
       // Only one failure domain is lost at a time, so the same added agents can be reused for the
       // next domain.
       if (&one != stranded.data() && (&one - 1)->lost != one.lost) rooms = empty;
-      if (seat_in(rooms, one) || !take_one_for(one)) continue;
+      if (assign_to(rooms, one) || !take_one_for(one)) continue;
       empty.push_back({taken_.back(), state_.agents[taken_.back()].total.scalars(), {}});
       rooms.push_back(empty.back());
-      seat_in(rooms, one);
+      assign_to(rooms, one);
     }
     least = std::min(least, options_.reserve.size());
     for (std::size_t i = taken_.size() - before; i < least; ++i)
@@ -307,8 +307,8 @@ class LikelySearch {
   }
 
   const ClusterState& state_;
-  const Reach& reach_;
-  const Survival& survival_;
+  const EligibleAgents& reach_;
+  const DomainLossCheck& survival_;
   const LikelySelection::Options& options_;
   SchedulerTrial trial_;
   LikelySelection found_;
@@ -322,8 +322,8 @@ class LikelySearch {
 
 }  // namespace
 
-LikelySelection LikelySelection::of(Arrangement& cluster, const Reach& reach,
-                                    const Survival& survival, const Options& options) {
+LikelySelection LikelySelection::of(Arrangement& cluster, const EligibleAgents& reach,
+                                    const DomainLossCheck& survival, const Options& options) {
   return LikelySearch(cluster, reach, survival, options).run();
 }
 

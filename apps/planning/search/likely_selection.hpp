@@ -36,8 +36,8 @@ struct LikelySelection {
 
   // Runs the search. `cluster` must not have been changed since it was built from its state. If a
   // selection is found, `cluster` is left with the placement of the first seed.
-  [[nodiscard]] static LikelySelection of(Arrangement& cluster, const Reach& reach,
-                                          const Survival& survival, const Options& options);
+  [[nodiscard]] static LikelySelection of(Arrangement& cluster, const EligibleAgents& reach,
+                                          const DomainLossCheck& survival, const Options& options);
 
   std::optional<Selection> chosen;
   std::string failure;  // The reason why no selection was found, if `chosen` has no value.
@@ -45,8 +45,8 @@ struct LikelySelection {
   std::map<std::uint32_t, std::string> reasons;
   std::uint64_t seeds = 0;
   // The largest number of tasks that the loss of a failure domain leaves unplaced even in today's
-  // cluster. Tasks in Survival::excused are not counted.
-  std::uint64_t left_today = 0;
+  // cluster. Tasks in DomainLossCheck::exempt are not counted.
+  std::uint64_t unplaced_today = 0;
   // `steps` holds the drains and `placed` the placements of new tasks, both for the first seed.
   std::vector<Shrinking::Step> steps;
   std::vector<Move> placed;

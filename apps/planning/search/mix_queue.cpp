@@ -18,7 +18,8 @@ MixQueue::MixQueue(const Covering& covering, Effort& effort)
 }
 
 Int128 MixQueue::bound() const {
-  return branches_.empty() ? forgotten_ : std::min(forgotten_, branches_.begin()->first.first);
+  return branches_.empty() ? discarded_bound_
+                           : std::min(discarded_bound_, branches_.begin()->first.first);
 }
 
 void MixQueue::push(Int128 bound, Branch branch) {
@@ -27,7 +28,8 @@ void MixQueue::push(Int128 bound, Branch branch) {
   bound = std::max(bound, covering_.price_of(branch.range.least));
   branches_.emplace(std::pair(bound, -++pushed_), std::move(branch));
   if (branches_.size() * size <= kQueuedCountsMax) return;
-  forgotten_ = std::min(forgotten_, branches_.extract(std::prev(branches_.end())).key().first);
+  discarded_bound_ =
+      std::min(discarded_bound_, branches_.extract(std::prev(branches_.end())).key().first);
 }
 
 void MixQueue::refine() {

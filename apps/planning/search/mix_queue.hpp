@@ -44,7 +44,7 @@ class MixQueue {
   std::map<std::pair<Int128, std::int64_t>, Branch> branches_;
   std::int64_t pushed_ = 0;
   // The lowest bound among the branches that were discarded to limit memory use.
-  Int128 forgotten_ = kBeyondAllPrices;
+  Int128 discarded_bound_ = kBeyondAllPrices;
 };
 
 }  // namespace meseta::planning

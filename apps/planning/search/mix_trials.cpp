@@ -28,7 +28,7 @@ bool loses_a_group(const Scenario& scenario, const FaultSpec& fault) {
 // Returns a score that is higher for worse runs. For each run, it adds the ratio of the measured
 // value to the limit for goals with an upper limit, and subtracts that ratio for goals with a lower
 // limit. The score is the mean over the runs.
-double strain_of_goals(const GoalRuns& runs, const std::vector<Goal>& goals) {
+double badness_score(const GoalRuns& runs, const std::vector<Goal>& goals) {
   double sum = 0;
   for (const GoalRun& run : runs.all) {
     for (std::size_t i = 0; i < goals.size(); ++i) {
@@ -74,7 +74,7 @@ const MixTrials::Case& MixTrials::worst_case(const Mix& placed) const {
     const GoalRuns& runs = one.runs;
     if (runs.all.empty()) return std::tuple(false, std::uint64_t{0}, false, 0.0);
     return std::tuple(true, std::uint64_t{runs.all.size() - runs.good()}, !one.domain.empty(),
-                      strain_of_goals(runs, question_.plan.goals));
+                      badness_score(runs, question_.plan.goals));
   });
 }
 

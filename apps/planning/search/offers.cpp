@@ -95,30 +95,30 @@ Result<std::vector<Offers::Site>> sites_with_free_places(const Scenario& scenari
   std::vector<Offers::Site> sites;
   for (const FreePlaces& given : scenario.free_places) {
     const auto is_inside = [&](const std::string& place) { return in_domain(place, given.domain); };
-    Offers::Site made{given.domain, given.count, std::ranges::none_of(places, is_inside)};
+    Offers::Site site{given.domain, given.count, std::ranges::none_of(places, is_inside)};
     std::set<std::string> meant;
     for (const std::string& place : places) {
       const std::size_t at = (place + "/").find("/" + given.domain + "/");
-      if (made.is_new && at != std::string::npos)
+      if (site.is_new && at != std::string::npos)
         meant.insert(place.substr(0, at + 1 + given.domain.size()));
     }
     if (meant.size() > 1) {
       return refuse("free_places: '" + given.domain + "' can mean " + *meant.begin() + " or " +
                     *meant.rbegin() + "; expected the whole domain");
     }
-    if (!meant.empty()) made = {*meant.begin(), given.count};
-    if (made.is_new && looks_mistyped(made.name, places)) {
+    if (!meant.empty()) site = {*meant.begin(), given.count};
+    if (site.is_new && looks_mistyped(site.name, places)) {
       const std::set<std::string> known(places.begin(), places.end());
-      return refuse("free_places: no agent is in '" + made.name + "'" +
-                    known_names(made.name, {known.upper_bound(""), known.end()}, "") +
+      return refuse("free_places: no agent is in '" + site.name + "'" +
+                    known_names(site.name, {known.upper_bound(""), known.end()}, "") +
                     ", or the whole name of a new domain");
     }
     for (const Offers::Site& other : sites) {
-      if (!in_domain(made.name, other.name) && !in_domain(other.name, made.name)) continue;
-      return refuse("free_places: " + other.name + " and " + made.name +
+      if (!in_domain(site.name, other.name) && !in_domain(other.name, site.name)) continue;
+      return refuse("free_places: " + other.name + " and " + site.name +
                     " overlap; expected only one of them");
     }
-    sites.push_back(std::move(made));
+    sites.push_back(std::move(site));
   }
   return sites;
 }
@@ -166,12 +166,12 @@ Result<void> add_columns(Offers& offers, const Locator& locator,
   MixRange& range = offers.choice.range;
   for (std::uint32_t i = 0; i < places.size() && !offers.sites.empty(); ++i) {
     const std::uint32_t count = offers.columns[i].count;
-    const std::uint32_t room = std::max(range.most[i], count) - count;
+    const std::uint32_t addable = std::max(range.most[i], count) - count;
     std::uint64_t places_for_class = 0;
     std::uint32_t own_room = 0;
     for (std::uint32_t s = 0; s < offers.sites.size(); ++s) {
       const Offers::Site& site = offers.sites[s];
-      const std::uint32_t fitting = std::min(room, site.free.value_or(room));
+      const std::uint32_t fitting = std::min(addable, site.free.value_or(addable));
       if (in_domain(places[i], site.name)) {
         offers.site[i] = s;
         places_for_class += own_room = fitting;

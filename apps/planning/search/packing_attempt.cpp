@@ -52,7 +52,7 @@ PackingAttempt::PackingAttempt(const SearchInput& input, Selection chosen, std::
 
 void PackingAttempt::plan_headrooms() {
   const ClusterState& state = input_.cluster.state();
-  const std::vector<Reach::Group>& groups = input_.reach.groups;
+  const std::vector<EligibleAgents::Group>& groups = input_.reach.groups;
   // For each Reach group, `drained` sums the needs of its tasks on agents that will be removed, and
   // `exposed` sums the needs of its tasks that must survive a failure.
   std::vector<Headroom> drained(groups.size());
@@ -67,7 +67,7 @@ void PackingAttempt::plan_headrooms() {
     };
     const std::uint32_t agent = input_.cluster.agent_of(task);
     if (agent != kNowhere && !chosen_[agent]) add_to(drained);
-    if (!input_.survival.excused[task]) add_to(exposed);
+    if (!input_.survival.exempt[task]) add_to(exposed);
   }
   // For each Reach group, the number of its agents that are chosen.
   std::vector<std::size_t> sizes;
@@ -110,14 +110,14 @@ void PackingAttempt::count(const Moves& moves) {
 }
 
 void PackingAttempt::fail(std::uint32_t task, std::uint32_t lost) {
-  if (!good()) return;
-  why_ = "no place found for " + task_words(input_.cluster.state(), task) +
-         (lost == kNowhere ? "" : " " + input_.survival.after(lost)) + ": " +
-         why_no_place(input_.cluster, task);
+  if (!is_ok()) return;
+  failure_ = "no place found for " + task_label(input_.cluster.state(), task) +
+             (lost == kNowhere ? "" : " " + input_.survival.after_loss_text(lost)) + ": " +
+             unplaced_reason(input_.cluster, task);
 }
 
 void PackingAttempt::fail(const std::string& why) {
-  if (good()) why_ = why;
+  if (is_ok()) failure_ = why;
 }
 
 void PackingAttempt::want(std::uint32_t agent) {
@@ -140,7 +140,7 @@ bool PackingAttempt::add_agent_for(std::uint32_t task, std::uint32_t lost) {
   const Arrangement::Mark mark = cluster.mark();
   for (const auto& [cost, j] : order) {
     const auto agent = std::ranges::find_if(
-        columns[j], [&](std::uint32_t one) { return !taken_[one] && cluster.gone(one); });
+        columns[j], [&](std::uint32_t one) { return !taken_[one] && cluster.is_gone(one); });
     if (agent == columns[j].end()) continue;
     effort_.spend(kStepsOfMove);
     cluster.add(*agent);
@@ -154,7 +154,7 @@ bool PackingAttempt::add_agent_for(std::uint32_t task, std::uint32_t lost) {
   return false;
 }
 
-bool PackingAttempt::mend(std::span<const std::uint32_t> tasks, std::uint32_t lost) {
+bool PackingAttempt::handle_unplaced(std::span<const std::uint32_t> tasks, std::uint32_t lost) {
   if (tasks.empty()) return true;
   fail(tasks.front(), lost);
   if (ended()) return false;
@@ -177,17 +177,17 @@ bool PackingAttempt::try_losses() {
   for (std::uint32_t domain = 0; domain < input_.survival.domains.size() && !ended(); ++domain) {
     const Arrangement::Mark mark = cluster.mark();
     const std::size_t known = wanted_.size();
-    if (const auto tasks = input_.survival.strike(cluster, domain); !tasks.empty()) {
+    if (const auto tasks = input_.survival.fail_domain(cluster, domain); !tasks.empty()) {
       const Moves moves = pack_tightly(cluster, input_.reach, tasks);
       count(moves);
       survived = survived && moves.unplaced == 0;
-      mend(unplaced_tasks(moves), domain);
+      handle_unplaced(unplaced_tasks(moves), domain);
     }
     cluster.roll_back(mark);
     // Keep the agents that were added for this loss, so that they also help with the following
     // losses.
     for (const std::uint32_t agent : std::span(wanted_).subspan(known)) {
-      if (cluster.gone(agent)) cluster.add(agent);
+      if (cluster.is_gone(agent)) cluster.add(agent);
     }
   }
   return survived;

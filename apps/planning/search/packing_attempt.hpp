@@ -17,8 +17,8 @@ namespace meseta::planning {
 // The inputs that a search for a selection of agents works on.
 struct SearchInput {
   Arrangement& cluster;
-  const Reach& reach;
-  const Survival& survival;
+  const EligibleAgents& reach;
+  const DomainLossCheck& survival;
   const Candidates& candidates;
 };
 
@@ -34,10 +34,10 @@ class PackingAttempt {
                  Effort& effort);
 
   [[nodiscard]] const Selection& chosen() const { return chosen_; }
-  [[nodiscard]] bool good() const { return why_.empty(); }
-  [[nodiscard]] bool ended() const { return !good() && cost_.empty(); }
+  [[nodiscard]] bool is_ok() const { return failure_.empty(); }
+  [[nodiscard]] bool ended() const { return !is_ok() && cost_.empty(); }
   // Returns a description of the first failure, or an empty string if nothing has failed.
-  [[nodiscard]] const std::string& why() const { return why_; }
+  [[nodiscard]] const std::string& failure() const { return failure_; }
   [[nodiscard]] const std::vector<std::uint32_t>& wanted() const { return wanted_; }
 
   // Places the tasks, while keeping capacity free for the tasks that later drains and failures will
@@ -50,7 +50,7 @@ class PackingAttempt {
   void want(std::uint32_t agent);
   // Handles tasks that could not be placed: records the failure and, unless the attempt is strict,
   // adds agents for them. Returns false if some task is still unplaced.
-  bool mend(std::span<const std::uint32_t> tasks, std::uint32_t lost = kNowhere);
+  bool handle_unplaced(std::span<const std::uint32_t> tasks, std::uint32_t lost = kNowhere);
   // Simulates the loss of each failure domain in turn. Returns false if some loss leaves a task
   // unplaced.
   bool try_losses();
@@ -66,7 +66,7 @@ class PackingAttempt {
   std::vector<double> cost_;
   std::vector<Headroom> headrooms_;
   Effort& effort_;
-  std::string why_;
+  std::string failure_;
   std::vector<std::uint32_t> wanted_;
 };
 

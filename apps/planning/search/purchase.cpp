@@ -38,14 +38,14 @@ class Buyer {
         reach_(reach_with_spares()),
         survival_(state_, options.domains) {
     choose_agents();
-    lift_tasks();
+    evict_movable_tasks();
   }
 
   // Returns, for each class, the number of agents in the solution of the linear program, ignoring
   // failure domains.
   std::vector<double> estimate() {
     for (const std::uint32_t agent : choice_.optional) cluster_.add(agent);
-    const Candidates all = candidates(Survival(state_, {}));
+    const Candidates all = candidates(DomainLossCheck(state_, {}));
     Effort effort{100'000'000};
     const std::vector<double> mix = all.covering.relax(all.covering.range, effort).mix;
     std::vector<double> by_class(spares_.size());
@@ -61,15 +61,15 @@ class Buyer {
     if (!survival_.domains.empty()) {
       const Arrangement::Mark empty = cluster_.mark();
       pack_tightly(cluster_, reach_, tasks_);
-      found_.exposed = survival_.excuse(cluster_, reach_, true);
+      found_.exposed = survival_.exempt_unplaceable(cluster_, reach_, true);
       cluster_.roll_back(empty);
     }
     const Candidates all = candidates(survival_);
     cluster_.roll_back(bare);
     SelectionSearch search(
         {cluster_, reach_, survival_, all},
-        {std::bind_front(&Buyer::quick, this), std::bind_front(&Buyer::thorough, this), true,
-         options_.effort_percent});
+        {std::bind_front(&Buyer::quick_test, this), std::bind_front(&Buyer::thorough_test, this),
+         true, options_.effort_percent});
     search.run();
     found_.bound = std::min(kBeyondAllPrices,
                             search.bound() + options_.choice.price_of(by_class(choice_.fixed)));
@@ -85,7 +85,7 @@ class Buyer {
   // Adds the agent to the cluster. Returns false if the agent is too small for the tasks that run
   // on every agent. Quotas and rules about other tasks are ignored here, because they depend on
   // which other agents are chosen.
-  bool joins(std::uint32_t agent) {
+  bool try_add_agent(std::uint32_t agent) {
     const auto lacks_room = [&](std::uint32_t shape) {
       const ClusterState::Shape& wanted = state_.shapes[shape];
       const auto is_one = [&](std::uint32_t task) { return cluster_.shape_of(task) == shape; };
@@ -95,7 +95,7 @@ class Buyer {
         return false;
       }
       const auto violation = cluster_.violation(shape, agent);
-      return !cluster_.cut(shape, agent) ||
+      return !cluster_.resources_for(shape, agent) ||
              (violation && violation->rule < placement::Rule::Spread);
     };
     if (cluster_.add(agent) || std::ranges::none_of(cluster_.every_agent_shapes(), lacks_room))
@@ -104,14 +104,14 @@ class Buyer {
     return false;
   }
 
-  Reach reach_with_spares() {
+  EligibleAgents reach_with_spares() {
     const Arrangement::Mark before = cluster_.mark();
     for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
       const Arrangement::Mark mark = cluster_.mark();
-      if (state_.agents[agent].spare && !joins(agent)) cluster_.roll_back(mark);
+      if (state_.agents[agent].spare && !try_add_agent(agent)) cluster_.roll_back(mark);
       usable_.push_back(cluster_.rule_index().standing(agent) == placement::Standing::Open);
     }
-    Reach reach(cluster_);
+    EligibleAgents reach(cluster_);
     cluster_.roll_back(before);
     return reach;
   }
@@ -124,7 +124,7 @@ class Buyer {
   }
 
   // Returns true if no agent other than the task's current agent can run the task.
-  [[nodiscard]] bool is_tied(std::uint32_t task) const {
+  [[nodiscard]] bool is_pinned(std::uint32_t task) const {
     const auto is_own = [&](std::uint32_t agent) { return agent == state_.tasks[task].agent; };
     return !cluster_.rules_of(task).every_agent &&
            std::ranges::all_of(reach_.agents_of(cluster_.shape_of(task)), is_own);
@@ -135,51 +135,51 @@ class Buyer {
     choice_.prices = options_.choice.prices;
     for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
       const ClusterState::Host& host = state_.agents[agent];
-      choice_.fixed.push_back(
-          !host.spare &&
-          (options_.kept[agent] || range.least[host.of_class] > 0 ||
-           std::ranges::any_of(cluster_.tasks_on(agent), std::bind_front(&Buyer::is_tied, this))));
+      choice_.fixed.push_back(!host.spare &&
+                              (options_.kept[agent] || range.least[host.of_class] > 0 ||
+                               std::ranges::any_of(cluster_.tasks_on(agent),
+                                                   std::bind_front(&Buyer::is_pinned, this))));
     }
     Mix counts = by_class(choice_.fixed);
     for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
       const std::uint32_t of_class = state_.agents[agent].of_class;
       if (choice_.fixed[agent]) continue;
-      if (!cluster_.gone(agent)) cluster_.remove(agent);
+      if (!cluster_.is_gone(agent)) cluster_.remove(agent);
       const Arrangement::Mark mark = cluster_.mark();
-      if (usable_[agent] && joins(agent) && ++counts[of_class] <= range.most[of_class])
+      if (usable_[agent] && try_add_agent(agent) && ++counts[of_class] <= range.most[of_class])
         choice_.optional.push_back(agent);
       cluster_.roll_back(mark);
     }
   }
 
-  void lift_tasks() {
+  void evict_movable_tasks() {
     for (std::uint32_t task = 0; task < state_.tasks.size(); ++task) {
       if (cluster_.rules_of(task).every_agent) continue;
       if (const std::uint32_t agent = cluster_.agent_of(task); agent != kNowhere) {
-        if (options_.kept[agent] || is_tied(task)) continue;
+        if (options_.kept[agent] || is_pinned(task)) continue;
         cluster_.evict(task);
       }
       tasks_.push_back(task);
     }
     for (std::uint32_t task = 0; task < state_.tasks.size(); ++task) {
       const ClusterState::Task& one = state_.tasks[task];
-      if (one.agent == kNowhere && is_tied(task)) {
+      if (one.agent == kNowhere && is_pinned(task)) {
         found_.failure = "no class of agents suits " + one.name + ", or is large enough";
         found_.bound = kBeyondAllPrices;
         return;
       }
-      if (one.agent != kNowhere || one.home == kNowhere || cluster_.gone(one.home) ||
+      if (one.agent != kNowhere || one.home == kNowhere || cluster_.is_gone(one.home) ||
           cluster_.put(task, one.home)) {
         continue;
       }
       found_.failure = one.name + " must run on " + state_.agents[one.home].name + ": " +
-                       obstacles_text(obstacles_to(cluster_, one.shape, one.home));
+                       unfit_text(count_unfit(cluster_, one.shape, one.home));
       found_.bound = kBeyondAllPrices;
       return;
     }
   }
 
-  Candidates candidates(const Survival& survival) {
+  Candidates candidates(const DomainLossCheck& survival) {
     Candidates all(cluster_, reach_, survival, choice_);
     for (std::size_t j = 0; j < all.columns.size(); ++j) {
       const ClusterState::Host& last = state_.agents[all.columns[j].back()];
@@ -199,26 +199,27 @@ class Buyer {
     });
   }
 
-  void quick(PackingAttempt& attempt) {
+  void quick_test(PackingAttempt& attempt) {
     if (!add_chosen(attempt.chosen()))
       return attempt.fail("a quota or a rule stops a task that must run on every agent");
     Moves moves = attempt.pack(tasks_);
-    if (attempt.mend(unplaced_tasks(moves))) attempt.try_losses();
-    if (attempt.good()) found_.moves = std::move(moves.all);
+    if (attempt.handle_unplaced(unplaced_tasks(moves))) attempt.try_losses();
+    if (attempt.is_ok()) found_.moves = std::move(moves.all);
   }
 
-  bool thorough(const Selection& chosen, Exhaustion::Proof& proof) {
+  bool thorough_test(const Selection& chosen, ExhaustiveSearch::Proof& proof) {
     if (!add_chosen(chosen)) {
       // This is no proof, because the tasks that run on every agent might be allowed once the other
       // tasks are placed.
-      proof.gaps = true;
+      proof.incomplete = true;
       return false;
     }
-    return Exhaustion(cluster_, survival_.excused, proof).place(tasks_, 0, [&](const auto& moves) {
-      if (!survival_.holds_somehow(cluster_, proof)) return false;
-      found_.moves = moves;
-      return true;
-    });
+    return ExhaustiveSearch(cluster_, survival_.exempt, proof)
+        .place(tasks_, 0, [&](const auto& moves) {
+          if (!survival_.survives_all_losses(cluster_, proof)) return false;
+          found_.moves = moves;
+          return true;
+        });
   }
 
   void describe(const Selection& chosen) {
@@ -236,8 +237,8 @@ class Buyer {
   // For each agent, whether it accepts tasks. A new agent must also be large enough for the tasks
   // that run on every agent.
   Selection usable_;
-  Reach reach_;
-  Survival survival_;
+  EligibleAgents reach_;
+  DomainLossCheck survival_;
   Candidates::Options choice_;
   std::vector<std::uint32_t> tasks_;  // The indices of the tasks that the search must place.
 };
@@ -358,7 +359,7 @@ void add_growth(ClusterState& state, std::uint64_t per_million) {
   for (auto agent = static_cast<std::uint32_t>(state.agents.size()); agent < wider.agents.size();
        ++agent)
     cluster.add(agent);
-  const Reach reach(cluster);
+  const EligibleAgents reach(cluster);
   std::vector<std::uint32_t> growing;
   for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
     const std::uint32_t agent = state.tasks[task].agent;

@@ -43,14 +43,14 @@ struct LargeEnough {
   std::vector<std::size_t> of_shape;
 };
 
-void measure_groups(const ClusterState& state, std::vector<Reach::Group>& groups) {
+void measure_groups(const ClusterState& state, std::vector<EligibleAgents::Group>& groups) {
   double cpus = 1;
   double mem = 1;
   for (const ClusterState::Task& task : state.tasks) {
     cpus += static_cast<double>(state.shapes[task.shape].needs.resources.cpus().milli);
     mem += static_cast<double>(state.shapes[task.shape].needs.resources.mem().milli);
   }
-  for (Reach::Group& group : groups) {
+  for (EligibleAgents::Group& group : groups) {
     for (const std::uint32_t agent : group.agents) {
       group.cpus += static_cast<double>(state.agents[agent].total.cpus().milli) /
                     static_cast<double>(group.agents.size());
@@ -61,7 +61,7 @@ void measure_groups(const ClusterState& state, std::vector<Reach::Group>& groups
 
 }  // namespace
 
-Reach::Reach(const Arrangement& cluster) {
+EligibleAgents::EligibleAgents(const Arrangement& cluster) {
   const ClusterState& state = cluster.state();
   const placement::RuleIndex& rule_index = cluster.rule_index();
   const auto is_cordoned = [&](std::uint32_t agent) {
@@ -87,7 +87,8 @@ Reach::Reach(const Arrangement& cluster) {
     if (added) {
       Group group{Selection(state.agents.size()), {}};
       for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
-        group.has[agent] = cluster.open(agent) && large.sets[size][state.agents[agent].of_class] &&
+        group.has[agent] = cluster.is_open(agent) &&
+                           large.sets[size][state.agents[agent].of_class] &&
                            !(minds_cordon && is_cordoned(agent)) && state.suits(shape, agent) &&
                            !rule_index.static_violation(shape.kind, agent);
         if (group.has[agent]) group.agents.push_back(agent);

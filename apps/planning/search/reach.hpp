@@ -12,9 +12,9 @@ namespace meseta::planning {
 // A set of agents. The element at an agent's index is true if the agent is in the set.
 using Selection = std::vector<bool>;
 
-struct Reach {
+struct EligibleAgents {
   // Computes the sets. Only agents that currently accept tasks in `cluster` are included.
-  explicit Reach(const Arrangement& cluster);
+  explicit EligibleAgents(const Arrangement& cluster);
 
   [[nodiscard]] const std::vector<std::uint32_t>& agents_of(std::uint32_t shape) const {
     return groups[group_of[shape]].agents;

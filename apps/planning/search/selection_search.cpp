@@ -15,10 +15,10 @@ constexpr std::int64_t kSearchStepsMin = 10'000'000;
 constexpr std::int64_t kSearchStepsMax = 180'000'000;
 constexpr std::int64_t kRoughSearchStepsMax = kSearchStepsMax / 10;
 constexpr std::int64_t kSearchStepsOfTask = 10'000;
-constexpr std::int64_t kAlgebraSteps = 300'000'000;
+constexpr std::int64_t kLpSteps = 300'000'000;
 
-void add_in_turn(const Candidates& candidates, std::set<std::size_t> columns, std::size_t count,
-                 Selection& chosen) {
+void add_round_robin(const Candidates& candidates, std::set<std::size_t> columns, std::size_t count,
+                     Selection& chosen) {
   for (auto next = columns.begin(); count > 0 && !columns.empty();) {
     if (next == columns.end()) next = columns.begin();
     const std::vector<std::uint32_t>& column = candidates.columns[*next];
@@ -40,7 +40,7 @@ SelectionSearch::SelectionSearch(const SearchInput& input, Options options)
     : input_(input),
       candidates_(input.candidates),
       options_(std::move(options)),
-      algebra_{kAlgebraSteps},
+      lp_effort_{kLpSteps},
       failures_(candidates_.fixed.size()) {}
 
 Int128 SelectionSearch::price_of(const Selection& chosen) const {
@@ -57,12 +57,12 @@ std::vector<double> SelectionSearch::surpluses(const Selection& chosen) const {
   return all;
 }
 
-const Supply* SelectionSearch::lack_without(std::uint32_t agent,
-                                            const std::vector<double>& surplus) const {
+const Supply* SelectionSearch::short_supply_without(std::uint32_t agent,
+                                                    const std::vector<double>& surplus) const {
   for (std::size_t i = 0; i < surplus.size(); ++i) {
     const Supply& supply = candidates_.supplies[i];
-    if (supply.gives[agent] <= surplus[i]) continue;
-    if (!supply.less_a_domain) return &supply;
+    if (supply.per_agent[agent] <= surplus[i]) continue;
+    if (!supply.survives_domain_loss) return &supply;
     // This supply ignores its largest failure domain, and the agent may be in that domain. So
     // recompute the surplus without the agent.
     Selection rest = *best_;
@@ -76,37 +76,37 @@ PackingAttempt SelectionSearch::attempt_packing(const Selection& chosen,
                                                 const std::vector<double>& cost) {
   const Arrangement::Mark mark = input_.cluster.mark();
   PackingAttempt attempt(input_, chosen, cost, effort_);
-  options_.quick(attempt);
+  options_.quick_test(attempt);
   input_.cluster.roll_back(mark);
-  if (attempt.good()) best_ = chosen;
+  if (attempt.is_ok()) best_ = chosen;
   return attempt;
 }
 
 void SelectionSearch::start_within(const MixRange& range) {
-  const Covering::Relaxed relaxed = candidates_.covering.relax(range, algebra_);
+  const Covering::Relaxed relaxed = candidates_.covering.relax(range, lp_effort_);
   Mix mix;
   std::vector<double> cost;
   for (std::size_t j = 0; j < range.most.size(); ++j) {
     mix.push_back(static_cast<std::uint32_t>(std::llround(relaxed.mix[j])));
     const auto price = static_cast<double>(candidates_.covering.prices[j]);
     cost.push_back(range.most[j] == 0 ? PackingAttempt::kNever
-                                      : relaxed.overprices[j] / std::max(price, 1.0));
+                                      : relaxed.reduced_costs[j] / std::max(price, 1.0));
   }
   if (cost_.empty()) {
     cost_ = cost;
     bound_ = relaxed.bound;
   }
-  settle(candidates_.selection_of(mix), cost);
+  grow_until_fit(candidates_.selection_of(mix), cost);
 }
 
-void SelectionSearch::settle(Selection chosen, const std::vector<double>& cost) {
+void SelectionSearch::grow_until_fit(Selection chosen, const std::vector<double>& cost) {
   // The tasks are placed differently in each round, so adding only the missing agents might never
   // be enough. A growing margin of extra agents makes sure that the loop ends.
   std::size_t margin = chosen.size() / 1000;
   for (std::size_t round = 0; price_of(chosen) < price() && !(best_ && effort_.spent()); ++round) {
     const PackingAttempt attempt = attempt_packing(chosen, cost);
-    if (attempt.good()) return;
-    failure_ = attempt.why();
+    if (attempt.is_ok()) return;
+    failure_ = attempt.failure();
     const Selection before = chosen;
     std::set<std::size_t> columns;
     for (const std::uint32_t agent : attempt.wanted()) {
@@ -118,7 +118,7 @@ void SelectionSearch::settle(Selection chosen, const std::vector<double>& cost) 
       margin = std::min(2 * margin + 1, chosen.size());
     for (std::size_t j = 0; blind && j < cost.size(); ++j) columns.insert(j);
     std::erase_if(columns, [&](std::size_t j) { return cost[j] >= PackingAttempt::kNever; });
-    add_in_turn(candidates_, std::move(columns), margin, chosen);
+    add_round_robin(candidates_, std::move(columns), margin, chosen);
     if (chosen == before) return;
   }
 }
@@ -142,17 +142,17 @@ void SelectionSearch::trim() {
     for (std::size_t i = 0; i < order.size() && dropped.size() < batch; ++i) {
       const std::uint32_t agent = order[i];
       if (options_.equal_agents && resists[candidates_.column_of[agent]]) continue;
-      if (lack_without(agent, surplus) != nullptr) continue;
+      if (short_supply_without(agent, surplus) != nullptr) continue;
       for (std::size_t s = 0; s < surplus.size(); ++s)
-        surplus[s] -= candidates_.supplies[s].gives[agent];
+        surplus[s] -= candidates_.supplies[s].per_agent[agent];
       chosen[agent] = false;
       dropped.push_back(agent);
     }
     if (dropped.empty()) return;
     const PackingAttempt attempt = attempt_packing(chosen, {});
-    batch = attempt.good() ? 2 * dropped.size() : (dropped.size() + 3) / 4;
-    if (attempt.good() || dropped.size() > 1) continue;
-    failures_[dropped.front()] = attempt.why();
+    batch = attempt.is_ok() ? 2 * dropped.size() : (dropped.size() + 3) / 4;
+    if (attempt.is_ok() || dropped.size() > 1) continue;
+    failures_[dropped.front()] = attempt.failure();
     resists[candidates_.column_of[dropped.front()]] = true;
     std::stable_partition(order.begin(), order.end(), [&](std::uint32_t agent) {
       return !resists[candidates_.column_of[agent]];
@@ -185,14 +185,14 @@ void SelectionSearch::replace() {
       if (last == column.rend()) break;
       Selection chosen = *best_;
       chosen[*last] = false;
-      settle(std::move(chosen), cheaper);
+      grow_until_fit(std::move(chosen), cheaper);
     }
   }
 }
 
-void SelectionSearch::ascend() {
-  algebra_.left = kAlgebraSteps / 300 * options_.effort_percent;
-  MixQueue queue(candidates_.covering, algebra_);
+void SelectionSearch::search_by_price() {
+  lp_effort_.left = kLpSteps / 300 * options_.effort_percent;
+  MixQueue queue(candidates_.covering, lp_effort_);
   // The lowest price of a mix that failed the tests but was not proven to be too small.
   Int128 unproved = kBeyondAllPrices;
   while (const auto mix = queue.front(price())) {
@@ -201,11 +201,12 @@ void SelectionSearch::ascend() {
     const std::vector<double> surplus = surpluses(chosen);
     effort_.spend(20 + surplus.size() * chosen.size() / 32);
     const std::int64_t steps = effort_.left / (unproved == kBeyondAllPrices ? 3 : 50);
-    Exhaustion::Proof proof{{steps}, !options_.equal_agents || candidates_.mix_of(chosen) != *mix};
+    ExhaustiveSearch::Proof proof{{steps},
+                                  !options_.equal_agents || candidates_.mix_of(chosen) != *mix};
     if (std::ranges::all_of(surplus, [](double one) { return one >= 0; }) &&
-        !attempt_packing(chosen, {}).good()) {
+        !attempt_packing(chosen, {}).is_ok()) {
       const Arrangement::Mark mark = input_.cluster.mark();
-      if (options_.thorough(chosen, proof)) best_ = chosen;
+      if (options_.thorough_test(chosen, proof)) best_ = chosen;
       input_.cluster.roll_back(mark);
       effort_.left -= steps - proof.effort.left;
     }
@@ -219,7 +220,7 @@ void SelectionSearch::run() {
   const Covering& covering = candidates_.covering;
   if (covering.unmet_by(covering.range.most) != nullptr) {
     bound_ = kBeyondAllPrices;
-    failure_ = attempt_packing(candidates_.selection_of(covering.range.most), {}).why();
+    failure_ = attempt_packing(candidates_.selection_of(covering.range.most), {}).failure();
     return;
   }
   const std::int64_t steps =
@@ -235,19 +236,19 @@ void SelectionSearch::run() {
   effort_.left += steps / 8;
   replace();
   effort_.left += steps / 8;
-  ascend();
+  search_by_price();
   effort_.left += steps / 4;
   if (best_ != trimmed) std::ranges::fill(failures_, "");
   trim();
 }
 
-void SelectionSearch::confirm() { settle(*std::exchange(best_, std::nullopt), cost_); }
+void SelectionSearch::confirm() { grow_until_fit(*std::exchange(best_, std::nullopt), cost_); }
 
 std::vector<SelectionSearch::Reason> SelectionSearch::reasons() const {
   std::vector<Reason> all(failures_.size());
   const std::vector<double> surplus = surpluses(*best_);
   for (const std::uint32_t agent : candidates_.optional) {
-    if ((*best_)[agent]) all[agent] = {lack_without(agent, surplus), failures_[agent]};
+    if ((*best_)[agent]) all[agent] = {short_supply_without(agent, surplus), failures_[agent]};
   }
   return all;
 }

@@ -21,12 +21,12 @@ namespace meseta::planning {
 
 class SelectionSearch {
  public:
-  // `quick` is a heuristic test of a selection, and `thorough` is an exhaustive test. The search
-  // undoes all changes that the tests make to the cluster. The most recent test that passed is
-  // always the test of best().
+  // `quick_test` is a heuristic test of a selection, and `thorough_test` is an exhaustive test. The
+  // search undoes all changes that the tests make to the cluster. The most recent test that passed
+  // is always the test of best().
   struct Options {
-    std::function<void(PackingAttempt&)> quick;
-    std::function<bool(const Selection&, Exhaustion::Proof&)> thorough;
+    std::function<void(PackingAttempt&)> quick_test;
+    std::function<bool(const Selection&, ExhaustiveSearch::Proof&)> thorough_test;
     // True if the agents within a column of Candidates are interchangeable, so that only their
     // number matters.
     bool equal_agents = false;
@@ -38,7 +38,7 @@ class SelectionSearch {
   // without the agent, or the failure of a test without the agent. Both fields are empty if the
   // removal was not tried.
   struct Reason {
-    const Supply* lack = nullptr;
+    const Supply* short_supply = nullptr;
     std::string failure = {};
   };
 
@@ -63,20 +63,20 @@ class SelectionSearch {
  private:
   [[nodiscard]] Int128 price_of(const Selection& chosen) const;
   [[nodiscard]] std::vector<double> surpluses(const Selection& chosen) const;
-  [[nodiscard]] const Supply* lack_without(std::uint32_t agent,
-                                           const std::vector<double>& surplus) const;
+  [[nodiscard]] const Supply* short_supply_without(std::uint32_t agent,
+                                                   const std::vector<double>& surplus) const;
   PackingAttempt attempt_packing(const Selection& chosen, const std::vector<double>& cost);
   void start_within(const MixRange& range);
-  void settle(Selection chosen, const std::vector<double>& cost);
+  void grow_until_fit(Selection chosen, const std::vector<double>& cost);
   void trim();
   void replace();
-  void ascend();
+  void search_by_price();
 
   SearchInput input_;
   const Candidates& candidates_;
   Options options_;
   Effort effort_;
-  Effort algebra_;  // The separate budget of steps for solving linear programs.
+  Effort lp_effort_;  // The separate budget of steps for solving linear programs.
   // The cost of each column, in the form that the constructor of PackingAttempt takes.
   std::vector<double> cost_;
   std::optional<Selection> best_;

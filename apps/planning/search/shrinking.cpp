@@ -32,13 +32,14 @@ std::vector<std::uint32_t> tasks_to_move(const Arrangement& cluster, std::uint32
 std::string forbidden_eviction(const Arrangement& cluster, std::uint32_t task) {
   const PlanBudget& budget = cluster.budgets()[cluster.budgets_of(task).front()];
   return (budget.is_at_least ? "at_least of " : "the budget ") + budget.name +
-         " forbids the eviction of " + task_words(cluster.state(), task);
+         " forbids the eviction of " + task_label(cluster.state(), task);
 }
 
 // Returns the reason why no plan can remove the agent, or nullopt if there is no such reason.
-std::optional<Shrinking::Stay> anchor_of(const Arrangement& cluster, const Reach& reach,
-                                         std::uint32_t agent) {
-  using Stay = Shrinking::Stay;
+std::optional<Shrinking::KeptAgent> reason_to_keep(const Arrangement& cluster,
+                                                   const EligibleAgents& reach,
+                                                   std::uint32_t agent) {
+  using Stay = Shrinking::KeptAgent;
   const ClusterState& state = cluster.state();
   if (is_control_plane(state.scenario.cluster[state.agents[agent].of_class])) {
     return Stay{agent, "control-plane", "it is part of the control plane"};
@@ -51,7 +52,7 @@ std::optional<Shrinking::Stay> anchor_of(const Arrangement& cluster, const Reach
   if (const auto held = held_by_at_least(cluster, {&agent, 1}); !held.empty())
     return Stay{agent, "budget", forbidden_eviction(cluster, held.front())};
   for (const std::uint32_t task : tasks_to_move(cluster, agent)) {
-    const std::string name = task_words(state, task);
+    const std::string name = task_label(state, task);
     const placement::Rules& rules = cluster.rules_of(task);
     if (!rules.replaced) {
       std::string text = "nothing would start " + name + " again";
@@ -95,15 +96,17 @@ class DrainTests {
   DrainTests(const SearchInput& input, Shrinking& plan)
       : input_(input), cluster_(input.cluster), plan_(plan) {
     const ClusterState& state = cluster_.state();
-    order_matters_ = cluster_.books().any() ||
+    order_matters_ = cluster_.quota_ledger().any() ||
                      std::ranges::any_of(state.tasks, [&](const ClusterState::Task& task) {
-                       return looks_beyond_agent(state.rules(state.shapes[task.shape].kind));
+                       return depends_on_other_agents(state.rules(state.shapes[task.shape].kind));
                      });
   }
 
-  void check_more(std::uint32_t percent) { check_moves_ = kFinalStepCheckMoves / 100 * percent; }
+  void set_final_check_effort(std::uint32_t percent) {
+    check_moves_ = kFinalStepCheckMoves / 100 * percent;
+  }
 
-  void quick(PackingAttempt& attempt) {
+  void quick_test(PackingAttempt& attempt) {
     const std::vector<std::uint32_t> leaving = cordon_others(attempt.chosen());
     // Failures must be tested between the steps only if quotas or rules involve other agents.
     // Otherwise a placement that works after the last step also works after each earlier step.
@@ -117,26 +120,26 @@ class DrainTests {
       steps.push_back({leaving[i], take_step(attempt, leaving[i])});
       const bool due =
           i < between && (i + 1) * (checks + 1) / (between + 1) > i * (checks + 1) / (between + 1);
-      if (due && attempt.good() && !attempt.try_losses() && attempt.wanted().empty())
+      if (due && attempt.is_ok() && !attempt.try_losses() && attempt.wanted().empty())
         attempt.want(leaving[i]);
     }
     if (!leaving.empty()) attempt.try_losses();
-    if (!attempt.good()) return;
+    if (!attempt.is_ok()) return;
     plan_.steps = std::move(steps);
     plan_.unchecked_steps = between - checks;
   }
 
-  bool thorough(const Selection& chosen, Exhaustion::Proof& proof) {
+  bool thorough_test(const Selection& chosen, ExhaustiveSearch::Proof& proof) {
     const std::vector<std::uint32_t> leaving = cordon_others(chosen);
     if (!held_by_at_least(cluster_, leaving).empty()) return false;
     std::size_t tasks = 0;
     for (const std::uint32_t agent : leaving) tasks += tasks_to_move(cluster_, agent).size();
-    if (leaving.size() > kExhaustedDrainsMax || tasks > Exhaustion::kTasksMax) {
-      proof.gaps = true;
+    if (leaving.size() > kExhaustedDrainsMax || tasks > ExhaustiveSearch::kTasksMax) {
+      proof.incomplete = true;
       return false;
     }
-    Exhaustion all(cluster_, input_.survival.excused, proof);
-    if (!drain_somehow(leaving, all, proof)) return false;
+    ExhaustiveSearch all(cluster_, input_.survival.exempt, proof);
+    if (!drain_exhaustively(leaving, all, proof)) return false;
     plan_.unchecked_steps = 0;
     return true;
   }
@@ -176,8 +179,8 @@ class DrainTests {
     return {};
   }
 
-  bool drain_somehow(const std::vector<std::uint32_t>& leaving, Exhaustion& all,
-                     Exhaustion::Proof& proof) {
+  bool drain_exhaustively(const std::vector<std::uint32_t>& leaving, ExhaustiveSearch& all,
+                          ExhaustiveSearch::Proof& proof) {
     if (leaving.empty()) plan_.steps.clear();
     for (const std::uint32_t agent : leaving) {
       std::vector<std::uint32_t> rest = leaving;
@@ -185,7 +188,8 @@ class DrainTests {
       const auto go_on = [&](const std::vector<Move>& moves) {
         cluster_.remove(agent);
         proof.effort.spend(10 * leaving.size());
-        if (!input_.survival.holds_somehow(cluster_, proof) || !drain_somehow(rest, all, proof))
+        if (!input_.survival.survives_all_losses(cluster_, proof) ||
+            !drain_exhaustively(rest, all, proof))
           return false;
         plan_.steps.insert(plan_.steps.begin(), {agent, moves});
         return true;
@@ -203,15 +207,15 @@ class DrainTests {
   std::size_t check_moves_ = kEarlyStepCheckMoves;
 };
 
-Candidates::Options shrink_choice(const Arrangement& cluster, const Reach& reach,
+Candidates::Options shrink_choice(const Arrangement& cluster, const EligibleAgents& reach,
                                   const Selection& kept, Shrinking& plan) {
   const ClusterState& state = cluster.state();
   Candidates::Options choice{.fixed = Selection(state.agents.size())};
   for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
-    auto stay = anchor_of(cluster, reach, agent);
-    if (kept[agent]) stay = Shrinking::Stay{agent, "kept", "--keep names it"};
+    auto stay = reason_to_keep(cluster, reach, agent);
+    if (kept[agent]) stay = Shrinking::KeptAgent{agent, "kept", "--keep names it"};
     choice.fixed[agent] = stay.has_value();
-    stay ? plan.stays.push_back(*std::move(stay)) : choice.optional.push_back(agent);
+    stay ? plan.kept_agents.push_back(*std::move(stay)) : choice.optional.push_back(agent);
   }
   std::ranges::stable_sort(choice.optional, std::greater<>(), [&](std::uint32_t agent) {
     return fullness_of(state.agents[agent].total, state.agents[agent].free.scalars());
@@ -222,45 +226,47 @@ Candidates::Options shrink_choice(const Arrangement& cluster, const Reach& reach
       });
   for (const AgentClass& agents : state.scenario.cluster)
     choice.prices.push_back(plan.by_price ? agents.price.value_or(0) : 1);
-  choice.singly = choice.optional.size() <= kSingleColumnsMax;
+  choice.column_per_agent = choice.optional.size() <= kSingleColumnsMax;
   return choice;
 }
 
-void search_steps(Arrangement& cluster, const Reach& reach, const Survival& survival,
-                  const Shrinking::Options& options, Shrinking& plan) {
+void search_steps(Arrangement& cluster, const EligibleAgents& reach,
+                  const DomainLossCheck& survival, const Shrinking::Options& options,
+                  Shrinking& plan) {
   const Candidates::Options choice = shrink_choice(cluster, reach, options.kept, plan);
   const Candidates candidates(cluster, reach, survival, choice);
   const SearchInput input{cluster, reach, survival, candidates};
   DrainTests tests(input, plan);
   // With kube-scheduler, a rough search is enough. kube-scheduler cannot achieve a tight packing,
   // so the extra agents that a long search removes would have to be kept anyway.
-  SelectionSearch search(input, {.quick = std::bind_front(&DrainTests::quick, &tests),
-                                 .thorough = std::bind_front(&DrainTests::thorough, &tests),
-                                 .equal_agents = choice.singly,
-                                 .effort_percent = options.effort_percent,
-                                 .is_rough = options.seeds.has_value()});
+  SelectionSearch search(input,
+                         {.quick_test = std::bind_front(&DrainTests::quick_test, &tests),
+                          .thorough_test = std::bind_front(&DrainTests::thorough_test, &tests),
+                          .equal_agents = choice.column_per_agent,
+                          .effort_percent = options.effort_percent,
+                          .is_rough = options.seeds.has_value()});
   search.run();
-  tests.check_more(options.effort_percent);
+  tests.set_final_check_effort(options.effort_percent);
   if (plan.unchecked_steps > 0 && !options.seeds) search.confirm();
   plan.gap = search.price() - search.bound();
   const std::vector<SelectionSearch::Reason> reasons = search.reasons();
   for (const std::uint32_t agent : choice.optional) {
     if (!(*search.best())[agent]) continue;
-    if (const Supply* const lack = reasons[agent].lack) {
-      plan.stays.push_back({agent, "room", "the others do not have enough " + lack->what});
+    if (const Supply* const lack = reasons[agent].short_supply) {
+      plan.kept_agents.push_back({agent, "room", "the others do not have enough " + lack->what});
     } else if (!reasons[agent].failure.empty()) {
-      plan.stays.push_back({agent, "no-place", reasons[agent].failure});
+      plan.kept_agents.push_back({agent, "no-place", reasons[agent].failure});
     } else {
-      plan.stays.push_back(
+      plan.kept_agents.push_back(
           {agent, "not-tried",
            "the plan relies on its capacity; the search ended before trying to remove it"});
     }
   }
-  std::ranges::sort(plan.stays, {}, &Shrinking::Stay::agent);
+  std::ranges::sort(plan.kept_agents, {}, &Shrinking::KeptAgent::agent);
 }
 
 // Applies the plan's steps to the cluster, which also checks that every move is valid.
-void carry_out(Arrangement& cluster, Shrinking& plan) {
+void apply_steps(Arrangement& cluster, Shrinking& plan) {
   for (const Shrinking::Step& step : plan.steps) cluster.cordon(step.agent);
   for (const Shrinking::Step& step : plan.steps) {
     for (std::uint32_t i = 0; i < step.moves.size(); ++i) {
@@ -275,8 +281,9 @@ void carry_out(Arrangement& cluster, Shrinking& plan) {
 
 // Changes the plan to keep the agents that kube-scheduler needs in addition to those that the best
 // packing needs, and applies the remaining steps to the cluster.
-void leave_room_for_scheduler(Arrangement& cluster, const Reach& reach, const Survival& survival,
-                              const Shrinking::Options& options, Shrinking& plan) {
+void keep_agents_for_scheduler(Arrangement& cluster, const EligibleAgents& reach,
+                               const DomainLossCheck& survival, const Shrinking::Options& options,
+                               Shrinking& plan) {
   const ClusterState& state = cluster.state();
   const auto price_of = [&](std::uint32_t agent) {
     return plan.by_price ? *state.scenario.cluster[state.agents[agent].of_class].price : 1;
@@ -294,19 +301,19 @@ void leave_room_for_scheduler(Arrangement& cluster, const Reach& reach, const Su
   CHECK(found.chosen.has_value());
   plan.steps = std::move(found.steps);
   plan.seeds = found.seeds;
-  plan.left_today = found.left_today;
+  plan.unplaced_today = found.unplaced_today;
   plan.unchecked_steps = survival.domains.empty() || plan.steps.empty() ? 0 : plan.steps.size() - 1;
   // The reasons `room` and `no-place` were found for the best packing. They may not be true for a
   // plan that keeps more agents, so qualify their texts.
-  for (Shrinking::Stay& stay : plan.stays) {
+  for (Shrinking::KeptAgent& stay : plan.kept_agents) {
     if (!found.reasons.empty() && (stay.reason == "room" || stay.reason == "no-place"))
       stay.text.insert(0, "after all removals of the best packing, ");
   }
   for (auto& [agent, reason] : found.reasons) {
     plan.gap += price_of(agent);
-    plan.stays.push_back({agent, "scheduler", std::move(reason)});
+    plan.kept_agents.push_back({agent, "scheduler", std::move(reason)});
   }
-  std::ranges::sort(plan.stays, {}, &Shrinking::Stay::agent);
+  std::ranges::sort(plan.kept_agents, {}, &Shrinking::KeptAgent::agent);
 }
 
 }  // namespace
@@ -315,17 +322,17 @@ Shrinking Shrinking::of(const ClusterState& state, const Options& options) {
   Shrinking plan;
   std::optional<ClusterState> narrower;
   std::optional<Arrangement> cluster(std::in_place, state);
-  const Reach reach(*cluster);
-  Survival survival(state, options.domains);
-  plan.exposed = survival.excuse(*cluster, reach, false);
+  const EligibleAgents reach(*cluster);
+  DomainLossCheck survival(state, options.domains);
+  plan.exposed = survival.exempt_unplaceable(*cluster, reach, false);
   if (options.headroom_per_million > 0) {
     cluster.emplace(narrower.emplace(with_headroom(state, options.headroom_per_million)));
   }
   search_steps(*cluster, reach, survival, options, plan);
   if (options.seeds) {
-    leave_room_for_scheduler(*cluster, reach, survival, options, plan);
+    keep_agents_for_scheduler(*cluster, reach, survival, options, plan);
   } else {
-    carry_out(*cluster, plan);
+    apply_steps(*cluster, plan);
   }
   plan.held_back = survival.held_back(*cluster);
   return plan;

@@ -29,7 +29,7 @@ struct Shrinking {
     std::uint32_t agent = 0;
     std::vector<Move> moves;
   };
-  struct Stay {
+  struct KeptAgent {
     std::uint32_t agent = 0;
     // A keyword that says why the agent stays, such as `pinned`. docs/reference/plans.md lists the
     // keywords.
@@ -40,7 +40,7 @@ struct Shrinking {
   [[nodiscard]] static Shrinking of(const ClusterState& state, const Options& options);
 
   std::vector<Step> steps;
-  std::vector<Stay> stays;
+  std::vector<KeptAgent> kept_agents;
   // The tasks that cannot be placed after the loss of some failure domain, even in today's cluster.
   std::vector<ExposedTask> exposed;
   // The result of Survival::held_back(): the most tasks that spread rules keep waiting until lost
@@ -60,7 +60,7 @@ struct Shrinking {
   std::vector<std::uint32_t> packed;
   // The largest number of tasks that kube-scheduler leaves unplaced after the loss of a failure
   // domain, even in today's cluster.
-  std::uint64_t left_today = 0;
+  std::uint64_t unplaced_today = 0;
 };
 
 }  // namespace meseta::planning

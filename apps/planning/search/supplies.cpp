@@ -18,7 +18,7 @@ constexpr std::size_t kSupplyEntriesMax = 20'000'000;
 constexpr std::int64_t kAnyNumberOfTasks = 1'000'000'000;
 
 // Returns the indices of the `count` largest positive values, with the largest value first.
-std::vector<std::uint32_t> foremost(const std::vector<double>& values, std::size_t count) {
+std::vector<std::uint32_t> largest_indices(const std::vector<double>& values, std::size_t count) {
   std::vector<std::uint32_t> indices;
   for (std::uint32_t i = 0; i < values.size(); ++i) {
     if (values[i] > 0) indices.push_back(i);
@@ -28,23 +28,23 @@ std::vector<std::uint32_t> foremost(const std::vector<double>& values, std::size
   return indices;
 }
 
-std::int64_t times_within(const Quantities& needs, const Quantities& room) {
+std::int64_t copies_within(const Quantities& needs, const Quantities& capacity) {
   std::int64_t times = kAnyNumberOfTasks;
   needs.for_each([&](const ResourceName& name, Quantity amount) {
-    times = std::min(times, room.get(name).milli / amount.milli);
+    times = std::min(times, capacity.get(name).milli / amount.milli);
   });
   return times;
 }
 
 class SupplyFinder {
  public:
-  SupplyFinder(const Arrangement& cluster, const Reach& reach, const Survival& survival,
-               std::uint64_t tolerated)
+  SupplyFinder(const Arrangement& cluster, const EligibleAgents& reach,
+               const DomainLossCheck& survival, std::uint64_t tolerated)
       : cluster_(cluster),
         state_(cluster.state()),
         reach_(reach),
         survival_(survival),
-        tolerated_(tolerated),
+        unplaced_max_(tolerated),
         tasks_(state_.shapes.size()) {
     for (std::uint32_t task = 0; task < state_.tasks.size(); ++task) {
       const std::uint32_t shape = cluster.shape_of(task);
@@ -56,16 +56,16 @@ class SupplyFinder {
       largest_ = largest_.max(needs_.back());
     }
     for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
-      free_.push_back(cluster.open(agent) ? cluster.free(agent).scalars() : Quantities());
+      free_.push_back(cluster.is_open(agent) ? cluster.free(agent).scalars() : Quantities());
     }
     std::vector<double> sizes;
     for (const FailureDomains::Domain& domain : survival.domains) {
       const bool shared = survival.shared_domain[domain.agents.front()] != kNowhere;
       sizes.push_back(shared ? static_cast<double>(domain.agents.size()) : 0);
     }
-    for (const std::uint32_t domain : foremost(sizes, kSupplyDomainsMax)) {
-      std::vector<bool>& enters = enters_[domain];
-      for (const Reach::Group& group : reach.groups) {
+    for (const std::uint32_t domain : largest_indices(sizes, kSupplyDomainsMax)) {
+      std::vector<bool>& enters = groups_in_domain_[domain];
+      for (const EligibleAgents::Group& group : reach.groups) {
         enters.push_back(std::ranges::any_of(group.agents, [&](std::uint32_t agent) {
           return survival.shared_domain[agent] == domain;
         }));
@@ -81,13 +81,13 @@ class SupplyFinder {
       if (!tasks_[shape].empty()) examples[reach_.group_of[shape]] = shape;
     }
     Selection all(free_.size());
-    for (const std::uint32_t group : foremost(by_group, by_group.size())) {
+    for (const std::uint32_t group : largest_indices(by_group, by_group.size())) {
       for (const std::uint32_t agent : reach_.groups[group].agents) all[agent] = true;
     }
     add_resources(all, "");
-    for (const std::uint32_t group : foremost(by_group, kSupplyGroupsMax)) {
+    for (const std::uint32_t group : largest_indices(by_group, kSupplyGroupsMax)) {
       if (reach_.groups[group].has != all)
-        add_resources(reach_.groups[group].has, like(examples[group]));
+        add_resources(reach_.groups[group].has, example_text(examples[group]));
     }
     add_large_tasks();
     add_lone_tasks();
@@ -97,11 +97,11 @@ class SupplyFinder {
  private:
   using Amount = std::function<std::int64_t(std::uint32_t)>;
 
-  [[nodiscard]] std::string like(std::uint32_t shape) const {
-    return " for tasks like " + task_words(state_, tasks_[shape].front());
+  [[nodiscard]] std::string example_text(std::uint32_t shape) const {
+    return " for tasks like " + task_label(state_, tasks_[shape].front());
   }
   [[nodiscard]] std::int64_t slots(std::uint32_t agent) const {
-    return cluster_.slots(agent).value_or(kAnyNumberOfTasks);
+    return cluster_.free_slots(agent).value_or(kAnyNumberOfTasks);
   }
 
   void add_resources(const Selection& agents, const std::string& whom) {
@@ -123,17 +123,17 @@ class SupplyFinder {
     std::vector<double> filled(tasks_.size());
     for (std::uint32_t shape = 0; shape < tasks_.size(); ++shape) {
       if (tasks_[shape].empty()) continue;
-      const Quantities room = state_.agents[reach_.agents_of(shape).front()].total.scalars();
-      const auto times = static_cast<double>(1 + times_within(needs_[shape], room));
+      const Quantities capacity = state_.agents[reach_.agents_of(shape).front()].total.scalars();
+      const auto times = static_cast<double>(1 + copies_within(needs_[shape], capacity));
       filled[firsts.try_emplace({reach_.group_of[shape], needs_[shape]}, shape).first->second] +=
           static_cast<double>(tasks_[shape].size()) / times / times;
     }
-    for (const std::uint32_t shape : foremost(filled, kSupplyShapesMax)) {
+    for (const std::uint32_t shape : largest_indices(filled, kSupplyShapesMax)) {
       add(
-          reach_.groups[reach_.group_of[shape]].has, "room" + like(shape),
+          reach_.groups[reach_.group_of[shape]].has, "room" + example_text(shape),
           [&](std::uint32_t other) { return needs_[other].contains(needs_[shape]) ? 1 : 0; },
           [&](std::uint32_t agent) {
-            return std::min(slots(agent), times_within(needs_[shape], free_[agent]));
+            return std::min(slots(agent), copies_within(needs_[shape], free_[agent]));
           });
     }
   }
@@ -149,15 +149,15 @@ class SupplyFinder {
       counts[shape] = static_cast<double>(tasks_[shape].size()) /
                       static_cast<double>(1 + reach_.agents_of(shape).size());
     }
-    for (const std::uint32_t shape : foremost(counts, kSupplyShapesMax)) {
+    for (const std::uint32_t shape : largest_indices(counts, kSupplyShapesMax)) {
       const std::uint32_t kind = state_.shapes[shape].kind;
       const placement::Rules& rules = state_.rules(kind);
       const auto apart = std::ranges::find_if(rules.anti_affinity, [&](const auto& others) {
         return std::ranges::binary_search(rule_index.kinds_of(others.tasks), kind);
       });
-      const auto room = [&](std::uint32_t agent) -> std::int64_t {
+      const auto capacity = [&](std::uint32_t agent) -> std::int64_t {
         const std::int64_t times =
-            std::min(slots(agent), times_within(needs_[shape], free_[agent]));
+            std::min(slots(agent), copies_within(needs_[shape], free_[agent]));
         if (rules.host_ports.empty() && (apart == rules.anti_affinity.end() ||
                                          rule_index.property(agent, apart->per) == nullptr)) {
           return times;
@@ -166,8 +166,9 @@ class SupplyFinder {
         return times == 0 || std::ranges::any_of(cluster_.tasks_on(agent), is_one) ? 0 : 1;
       };
       add(
-          reach_.groups[reach_.group_of[shape]].has, "room" + like(shape) + ", one on each agent",
-          [&](std::uint32_t other) { return other == shape ? 1 : 0; }, room);
+          reach_.groups[reach_.group_of[shape]].has,
+          "room" + example_text(shape) + ", one on each agent",
+          [&](std::uint32_t other) { return other == shape ? 1 : 0; }, capacity);
     }
   }
 
@@ -179,7 +180,7 @@ class SupplyFinder {
     if (found_.size() * agents.size() > kSupplyEntriesMax) return;
     std::vector<bool> within;
     within.reserve(reach_.groups.size());
-    for (const Reach::Group& group : reach_.groups) {
+    for (const EligibleAgents::Group& group : reach_.groups) {
       within.push_back(
           std::ranges::all_of(group.agents, [&](std::uint32_t agent) { return agents[agent]; }));
     }
@@ -191,18 +192,19 @@ class SupplyFinder {
       unit = std::gcd(unit, of_shape(shape));
     }
     if (unit == 0) return;
-    std::vector<double> room(agents.size());
+    std::vector<double> capacity(agents.size());
     for (std::uint32_t agent = 0; agent < agents.size(); ++agent) {
       const std::int64_t amount = agents[agent] ? of_agent(agent) : 0;
-      room[agent] = static_cast<double>(amount - amount % unit);
+      capacity[agent] = static_cast<double>(amount - amount % unit);
     }
-    count({.gives = room, .what = what}, weights, kNowhere);
-    for (const auto& [domain, enters] : enters_) {
-      count({.gives = room, .what = what + " " + survival_.after(domain)}, weights, domain);
+    count({.per_agent = capacity, .what = what}, weights, kNowhere);
+    for (const auto& [domain, enters] : groups_in_domain_) {
+      count({.per_agent = capacity, .what = what + " " + survival_.after_loss_text(domain)},
+            weights, domain);
     }
-    if (survival_.domains.size() == enters_.size()) return;
-    count({.gives = room,
-           .less_a_domain = true,
+    if (survival_.domains.size() == groups_in_domain_.size()) return;
+    count({.per_agent = capacity,
+           .survives_domain_loss = true,
            .what = what + " after the loss of one " + survival_.noun},
           weights, kNowhere);
   }
@@ -214,32 +216,34 @@ class SupplyFinder {
     for (std::uint32_t shape = 0; shape < tasks_.size(); ++shape) {
       if (weights[shape] == 0) continue;
       const bool can_be_lost =
-          supply.less_a_domain || (lost != kNowhere && enters_[lost][reach_.group_of[shape]]);
+          supply.survives_domain_loss ||
+          (lost != kNowhere && groups_in_domain_[lost][reach_.group_of[shape]]);
       for (const std::uint32_t task : tasks_[shape]) {
         const std::uint32_t agent = cluster_.agent_of(task);
-        if (survival_.excused[task] && (can_be_lost || is_lost(agent))) continue;
+        if (survival_.exempt[task] && (can_be_lost || is_lost(agent))) continue;
         supply.needs += weights[shape];
-        if (agent != kNowhere) supply.gives[agent] += weights[shape];
+        if (agent != kNowhere) supply.per_agent[agent] += weights[shape];
       }
     }
-    if (std::uint64_t left = tolerated_; left > 0) {
-      for (const std::uint32_t shape : foremost(weights, left)) {
+    if (std::uint64_t left = unplaced_max_; left > 0) {
+      for (const std::uint32_t shape : largest_indices(weights, left)) {
         const std::uint64_t some = std::min<std::uint64_t>(left, tasks_[shape].size());
         supply.needs -= weights[shape] * static_cast<double>(some);
         left -= some;
       }
     }
     for (std::uint32_t agent = 0; agent < free_.size(); ++agent) {
-      supply.gives[agent] = is_lost(agent) ? 0 : std::min(supply.gives[agent], supply.needs);
+      supply.per_agent[agent] =
+          is_lost(agent) ? 0 : std::min(supply.per_agent[agent], supply.needs);
     }
     if (supply.needs > 0) found_.push_back(std::move(supply));
   }
 
   const Arrangement& cluster_;
   const ClusterState& state_;
-  const Reach& reach_;
-  const Survival& survival_;
-  std::uint64_t tolerated_;
+  const EligibleAgents& reach_;
+  const DomainLossCheck& survival_;
+  std::uint64_t unplaced_max_;
   // For each shape, the tasks that have this shape.
   std::vector<std::vector<std::uint32_t>> tasks_;
   // For each shape, the resources that one task needs.
@@ -248,28 +252,28 @@ class SupplyFinder {
   std::vector<Quantities> free_;  // For each agent, its free resources.
   // For each failure domain that gets its own supplies, whether each Reach group has an agent in
   // that domain.
-  std::map<std::uint32_t, std::vector<bool>> enters_;
+  std::map<std::uint32_t, std::vector<bool>> groups_in_domain_;
   std::vector<Supply> found_;
 };
 
 }  // namespace
 
-double Supply::surplus(const Selection& chosen, const Survival& survival) const {
+double Supply::surplus(const Selection& chosen, const DomainLossCheck& survival) const {
   double sum = 0;
-  for (std::size_t agent = 0; agent < gives.size(); ++agent)
-    sum += chosen[agent] ? gives[agent] : 0;
+  for (std::size_t agent = 0; agent < per_agent.size(); ++agent)
+    sum += chosen[agent] ? per_agent[agent] : 0;
   double largest = 0;
-  for (std::size_t i = 0; less_a_domain && i < survival.domains.size(); ++i) {
+  for (std::size_t i = 0; survives_domain_loss && i < survival.domains.size(); ++i) {
     double part = 0;
     for (const std::uint32_t agent : survival.domains[i].agents)
-      part += chosen[agent] ? gives[agent] : 0;
+      part += chosen[agent] ? per_agent[agent] : 0;
     largest = std::max(largest, part);
   }
   return sum - largest - needs * (1 - 1e-12);
 }
 
-std::vector<Supply> supplies_of(const Arrangement& cluster, const Reach& reach,
-                                const Survival& survival, std::uint64_t tolerated) {
+std::vector<Supply> supplies_of(const Arrangement& cluster, const EligibleAgents& reach,
+                                const DomainLossCheck& survival, std::uint64_t tolerated) {
   return SupplyFinder(cluster, reach, survival, tolerated).find();
 }
 

@@ -16,21 +16,22 @@
 namespace meseta::planning {
 
 struct Supply {
-  std::vector<double> gives;  // For each agent, the amount that it provides.
+  std::vector<double> per_agent;  // For each agent, the amount that it provides.
   double needs = 0;
   // If true, the requirement must be met even without the failure domain that provides the most.
-  bool less_a_domain = false;
+  bool survives_domain_loss = false;
   std::string what = {};
 
   // Returns the amount that the chosen agents provide beyond `needs`. The result is negative if
   // they provide too little.
-  [[nodiscard]] double surplus(const Selection& chosen, const Survival& survival) const;
+  [[nodiscard]] double surplus(const Selection& chosen, const DomainLossCheck& survival) const;
 };
 
 // Returns the capacity requirements of the cluster's tasks. All agents that a search can choose
 // must currently be present in `cluster`. Up to `tolerated` tasks may be left unplaced.
-[[nodiscard]] std::vector<Supply> supplies_of(const Arrangement& cluster, const Reach& reach,
-                                              const Survival& survival,
+[[nodiscard]] std::vector<Supply> supplies_of(const Arrangement& cluster,
+                                              const EligibleAgents& reach,
+                                              const DomainLossCheck& survival,
                                               std::uint64_t tolerated = 0);
 
 }  // namespace meseta::planning

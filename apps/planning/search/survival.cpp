@@ -10,31 +10,32 @@ namespace meseta::planning {
 
 namespace {
 
-constexpr std::int64_t kExcuseSteps = 5'000'000;
+constexpr std::int64_t kExemptionSteps = 5'000'000;
 // The maximum number of shapes that get a detailed explanation. It is limited because each
 // explanation examines all agents.
 constexpr std::size_t kExplainedShapesMax = 200;
 
 // Places the tasks with the heuristic packing, and then with an exhaustive search if that is
 // affordable. Returns the tasks that remain unplaced.
-std::vector<std::uint32_t> place_somehow(Arrangement& cluster, const Reach& reach,
-                                         const std::vector<std::uint32_t>& tasks,
-                                         const std::vector<bool>& marked,
-                                         Exhaustion::Proof& proof) {
+std::vector<std::uint32_t> place_with_fallback(Arrangement& cluster, const EligibleAgents& reach,
+                                               const std::vector<std::uint32_t>& tasks,
+                                               const std::vector<bool>& marked,
+                                               ExhaustiveSearch::Proof& proof) {
   const Arrangement::Mark mark = cluster.mark();
   const Moves moves = pack_tightly(cluster, reach, tasks);
-  if (moves.unplaced == 0 || tasks.size() > Exhaustion::kTasksMax || proof.effort.spent()) {
+  if (moves.unplaced == 0 || tasks.size() > ExhaustiveSearch::kTasksMax || proof.effort.spent()) {
     return unplaced_tasks(moves);
   }
   cluster.roll_back(mark);
-  if (Exhaustion(cluster, marked, proof).place(tasks, 0, [](const auto&) { return true; }))
+  if (ExhaustiveSearch(cluster, marked, proof).place(tasks, 0, [](const auto&) { return true; }))
     return {};
   return unplaced_tasks(pack_tightly(cluster, reach, tasks));
 }
 
-bool lacks_only_room(const Arrangement& cluster, const Reach& reach, std::uint32_t shape) {
+bool lacks_only_capacity(const Arrangement& cluster, const EligibleAgents& reach,
+                         std::uint32_t shape) {
   return std::ranges::any_of(reach.agents_of(shape), [&](std::uint32_t agent) {
-    if (cluster.gone(agent)) return false;
+    if (cluster.is_gone(agent)) return false;
     const auto violation = cluster.violation(shape, agent);
     return !violation || violation->rule == placement::Rule::TasksMax;
   });
@@ -67,10 +68,10 @@ Result<DomainRule> DomainRule::read(const Scenario& scenario,
   return rule;
 }
 
-Survival::Survival(const ClusterState& state, const DomainRule& rule)
+DomainLossCheck::DomainLossCheck(const ClusterState& state, const DomainRule& rule)
     : noun(rule.noun), shared_domain(state.agents.size(), kNowhere) {
   for (const ClusterState::Task& task : state.tasks) {
-    excused.push_back(!state.rules(state.shapes[task.shape].kind).replaced);
+    exempt.push_back(!state.rules(state.shapes[task.shape].kind).replaced);
   }
   std::map<std::string, std::uint32_t> known;
   for (std::uint32_t agent = 0; !rule.of_class.empty() && agent < state.agents.size(); ++agent) {
@@ -86,35 +87,38 @@ Survival::Survival(const ClusterState& state, const DomainRule& rule)
   }
 }
 
-std::vector<std::uint32_t> Survival::strike(Arrangement& cluster, std::uint32_t domain) const {
+std::vector<std::uint32_t> DomainLossCheck::fail_domain(Arrangement& cluster,
+                                                        std::uint32_t domain) const {
   std::vector<std::uint32_t> tasks;
   for (const std::uint32_t agent : domains[domain].agents) {
-    if (cluster.gone(agent)) continue;
+    if (cluster.is_gone(agent)) continue;
     for (const std::uint32_t task : cluster.tasks_on(agent)) {
-      if (!cluster.rules_of(task).every_agent && !excused[task]) tasks.push_back(task);
+      if (!cluster.rules_of(task).every_agent && !exempt[task]) tasks.push_back(task);
     }
     cluster.remove(agent);
   }
   return tasks;
 }
 
-std::string Survival::after(std::uint32_t domain) const {
+std::string DomainLossCheck::after_loss_text(std::uint32_t domain) const {
   return "after the loss of " + noun + " " + domains[domain].name;
 }
 
-bool Survival::holds_somehow(Arrangement& cluster, Exhaustion::Proof& proof) const {
+bool DomainLossCheck::survives_all_losses(Arrangement& cluster,
+                                          ExhaustiveSearch::Proof& proof) const {
   const Arrangement::Mark mark = cluster.mark();
   for (std::uint32_t domain = 0; domain < domains.size(); ++domain) {
-    const std::vector<std::uint32_t> tasks = strike(cluster, domain);
+    const std::vector<std::uint32_t> tasks = fail_domain(cluster, domain);
     proof.effort.spend(1 + 2 * (cluster.mark() - mark));
     bool placed = tasks.empty();
-    if (tasks.size() > Exhaustion::kTasksMax) {
+    if (tasks.size() > ExhaustiveSearch::kTasksMax) {
       placed = place(cluster, tasks).unplaced == 0;
       proof.effort.spend(30 * tasks.size());
-      if (!placed) proof.gaps = true;
+      if (!placed) proof.incomplete = true;
     } else if (!placed) {
-      placed =
-          Exhaustion(cluster, excused, proof).place(tasks, 0, [](const auto&) { return true; });
+      placed = ExhaustiveSearch(cluster, exempt, proof).place(tasks, 0, [](const auto&) {
+        return true;
+      });
     }
     cluster.roll_back(mark);
     if (!placed) return false;
@@ -122,18 +126,19 @@ bool Survival::holds_somehow(Arrangement& cluster, Exhaustion::Proof& proof) con
   return true;
 }
 
-std::vector<ExposedTask> Survival::excuse(Arrangement& cluster, const Reach& reach,
-                                          bool rules_only) {
+std::vector<ExposedTask> DomainLossCheck::exempt_unplaceable(Arrangement& cluster,
+                                                             const EligibleAgents& reach,
+                                                             bool rules_only) {
   std::vector<ExposedTask> exposed;
-  Exhaustion::Proof proof{{kExcuseSteps}};
+  ExhaustiveSearch::Proof proof{{kExemptionSteps}};
   std::size_t explained = 0;
   const Arrangement::Mark mark = cluster.mark();
-  const auto is_gone = [&](std::uint32_t agent) { return cluster.gone(agent); };
+  const auto is_gone = [&](std::uint32_t agent) { return cluster.is_gone(agent); };
   for (std::uint32_t domain = 0; domain < domains.size(); ++domain) {
     std::vector<std::uint32_t> tasks;
     // For each Reach group, whether all its agents are gone after this loss.
     std::map<std::uint32_t, bool> confined;
-    for (const std::uint32_t task : strike(cluster, domain)) {
+    for (const std::uint32_t task : fail_domain(cluster, domain)) {
       const std::uint32_t shape = cluster.shape_of(task);
       const auto [found, added] = confined.try_emplace(reach.group_of[shape]);
       if (added) found->second = std::ranges::all_of(reach.agents_of(shape), is_gone);
@@ -149,26 +154,26 @@ std::vector<ExposedTask> Survival::excuse(Arrangement& cluster, const Reach& rea
     // For each shape, the reason why it cannot be placed. An empty reason means that its tasks are
     // not excused.
     std::map<std::uint32_t, std::string> reasons;
-    for (const std::uint32_t task : place_somehow(cluster, reach, tasks, excused, proof)) {
+    for (const std::uint32_t task : place_with_fallback(cluster, reach, tasks, exempt, proof)) {
       const auto [why, added] = reasons.try_emplace(cluster.shape_of(task));
       if (added) {
-        const bool room = lacks_only_room(cluster, reach, why->first);
-        if (room && rules_only) continue;
-        why->second = room ? "too little room" : "placement rules";
-        if (++explained <= kExplainedShapesMax) why->second = why_no_place(cluster, task);
+        const bool only_capacity = lacks_only_capacity(cluster, reach, why->first);
+        if (only_capacity && rules_only) continue;
+        why->second = only_capacity ? "too little room" : "placement rules";
+        if (++explained <= kExplainedShapesMax) why->second = unplaced_reason(cluster, task);
       }
       if (!why->second.empty()) exposed.push_back({task, domains[domain].name, why->second});
     }
     cluster.roll_back(mark);
   }
-  for (const ExposedTask& one : exposed) excused[one.task] = true;
+  for (const ExposedTask& one : exposed) exempt[one.task] = true;
   return exposed;
 }
 
-std::uint64_t Survival::held_back(Arrangement& cluster) const {
+std::uint64_t DomainLossCheck::held_back(Arrangement& cluster) const {
   const auto spreads = [&](std::uint32_t task) {
     const placement::Rules& rules = cluster.rules_of(task);
-    return !rules.every_agent && !excused[task] &&
+    return !rules.every_agent && !exempt[task] &&
            std::ranges::any_of(rules.spread, [](const auto& rule) { return rule.skew_max > 0; });
   };
   std::uint64_t most = 0;
@@ -176,17 +181,17 @@ std::uint64_t Survival::held_back(Arrangement& cluster) const {
   for (const FailureDomains::Domain& domain : domains) {
     std::vector<std::uint32_t> tasks;
     for (const std::uint32_t agent : domain.agents) {
-      if (cluster.gone(agent)) continue;
+      if (cluster.is_gone(agent)) continue;
       std::ranges::copy_if(cluster.tasks_on(agent), std::back_inserter(tasks), spreads);
       cluster.clear(agent);
     }
-    most = std::max(most, place(cluster, tasks, {.tolerated = tasks.size()}).unplaced);
+    most = std::max(most, place(cluster, tasks, {.unplaced_max = tasks.size()}).unplaced);
     cluster.roll_back(mark);
   }
   return most;
 }
 
-std::string task_words(const ClusterState& state, std::uint32_t task) {
+std::string task_label(const ClusterState& state, std::uint32_t task) {
   std::uint32_t index = state.tasks[task].framework;
   for (const FrameworkSpec& spec : state.scenario.frameworks) {
     if (index < spec.count) return state.tasks[task].name + " of " + framework_name(spec, index);
@@ -195,9 +200,9 @@ std::string task_words(const ClusterState& state, std::uint32_t task) {
   return state.tasks[task].name;
 }
 
-std::string why_no_place(Arrangement& cluster, std::uint32_t task) {
-  const std::vector<ObstacleCount> obstacles = obstacles_to(cluster, cluster.shape_of(task));
-  return obstacles.empty() ? "no agent is left" : obstacles_text(obstacles);
+std::string unplaced_reason(Arrangement& cluster, std::uint32_t task) {
+  const std::vector<UnfitCount> reasons = count_unfit(cluster, cluster.shape_of(task));
+  return reasons.empty() ? "no agent is left" : unfit_text(reasons);
 }
 
 }  // namespace meseta::planning

@@ -38,22 +38,25 @@ struct ExposedTask {
   std::string why;
 };
 
-struct Survival {
-  Survival(const ClusterState& state, const DomainRule& rule);
+struct DomainLossCheck {
+  DomainLossCheck(const ClusterState& state, const DomainRule& rule);
 
   // Removes the agents of a failure domain from the cluster, and returns their tasks that must be
   // placed again.
-  [[nodiscard]] std::vector<std::uint32_t> strike(Arrangement& cluster, std::uint32_t domain) const;
+  [[nodiscard]] std::vector<std::uint32_t> fail_domain(Arrangement& cluster,
+                                                       std::uint32_t domain) const;
   // Returns a phrase such as `after the loss of zone a`.
-  [[nodiscard]] std::string after(std::uint32_t domain) const;
+  [[nodiscard]] std::string after_loss_text(std::uint32_t domain) const;
 
   // Returns true if, for the loss of each failure domain, some placement exists for the displaced
-  // tasks. Like excuse() and held_back(), this leaves the cluster unchanged.
-  [[nodiscard]] bool holds_somehow(Arrangement& cluster, Exhaustion::Proof& proof) const;
+  // tasks. Like exempt_unplaceable() and held_back(), this leaves the cluster unchanged.
+  [[nodiscard]] bool survives_all_losses(Arrangement& cluster,
+                                         ExhaustiveSearch::Proof& proof) const;
   // Finds the tasks that cannot be placed after the loss of some failure domain in `cluster` as it
-  // is, marks them in `excused`, and returns them. If `rules_only` is true, tasks that merely lack
+  // is, marks them in `exempt`, and returns them. If `rules_only` is true, tasks that merely lack
   // free capacity are not included.
-  std::vector<ExposedTask> excuse(Arrangement& cluster, const Reach& reach, bool rules_only);
+  std::vector<ExposedTask> exempt_unplaceable(Arrangement& cluster, const EligibleAgents& reach,
+                                              bool rules_only);
   // Returns the largest number of tasks from one lost failure domain that `spread` keeps waiting
   // until the lost agents are deleted from the cluster.
   [[nodiscard]] std::uint64_t held_back(Arrangement& cluster) const;
@@ -65,13 +68,13 @@ struct Survival {
   std::vector<std::uint32_t> shared_domain;
   // For each task of the state, whether it is exempt from having to be placed again after a
   // failure.
-  std::vector<bool> excused;
+  std::vector<bool> exempt;
 };
 
 // Returns the task's name with its framework, such as `7 of web`, because task names are unique
 // only within a framework.
-[[nodiscard]] std::string task_words(const ClusterState& state, std::uint32_t task);
+[[nodiscard]] std::string task_label(const ClusterState& state, std::uint32_t task);
 // Returns the reason why the task cannot be placed, such as `too little mem (3 agents)`.
-[[nodiscard]] std::string why_no_place(Arrangement& cluster, std::uint32_t task);
+[[nodiscard]] std::string unplaced_reason(Arrangement& cluster, std::uint32_t task);
 
 }  // namespace meseta::planning

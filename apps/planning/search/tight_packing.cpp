@@ -12,7 +12,7 @@ namespace {
 
 constexpr Site kSampledAgent{"plan.sampled_agent"};
 
-constexpr std::size_t kSampleLooks = 100;
+constexpr std::size_t kSampleChecks = 100;
 constexpr std::size_t kSampleFits = 20;
 
 double part_of_amount(Quantity some, double all) { return static_cast<double>(some.milli) / all; }
@@ -20,21 +20,21 @@ double part_of_amount(Quantity some, double all) { return static_cast<double>(so
 // Returns a penalty for a placement that leaves less than `headroom` free on an agent. The headroom
 // is increased by a safety margin, because small amounts of free capacity scattered over many
 // agents are useless.
-double harm_to_headroom(double headroom, double left) {
+double headroom_penalty(double headroom, double left) {
   const double lack = 1.3 * headroom + std::min(0.1, 3 * headroom) - left;
   return lack > 1e-9 ? std::min(2.0, 100 * headroom) + 10 * lack : 0;
 }
 
-std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint32_t task,
+std::uint32_t evenest_agent(Arrangement& cluster, const EligibleAgents& reach, std::uint32_t task,
                             std::span<const Headroom> headrooms) {
   const std::uint32_t shape = cluster.shape_of(task);
   const Resources& needs = cluster.state().shapes[shape].needs.resources;
   const std::vector<std::uint32_t>& agents = reach.agents_of(shape);
   // This heuristic considers only CPUs and memory. If GPU cards or quotas matter, use
   // Arrangement::find(), which knows about cards and reservations.
-  if (agents.empty() || needs.gpus() > Quantity{} || cluster.books().any())
+  if (agents.empty() || needs.gpus() > Quantity{} || cluster.quota_ledger().any())
     return cluster.find(shape);
-  const Reach::Group& total = reach.groups[reach.group_of[shape]];
+  const EligibleAgents::Group& total = reach.groups[reach.group_of[shape]];
   const Quantity cpus = needs.cpus();
   const Quantity mem = needs.mem();
   // The stride is derived from a prime that is larger than any number of agents, so the loop visits
@@ -43,10 +43,10 @@ std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint3
   std::size_t at = Choices(0).below(agents.size(), kSampledAgent, task, 0);
   std::pair best(1e30, kNowhere);
   for (std::size_t i = 0, looks = 0, fits = 0;
-       i < agents.size() && looks < kSampleLooks && fits < kSampleFits; ++i) {
+       i < agents.size() && looks < kSampleChecks && fits < kSampleFits; ++i) {
     at = at + stride - (at + stride < agents.size() ? 0 : agents.size());
     const std::uint32_t agent = agents[at];
-    if (!cluster.open(agent)) continue;
+    if (!cluster.is_open(agent)) continue;
     ++looks;
     const Resources& free = cluster.free(agent);
     if (free.cpus() < cpus || free.mem() < mem) continue;
@@ -60,15 +60,15 @@ std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint3
     // Avoid using up large blocks of free capacity, agents with free GPU cards, and the last task
     // slots that `tasks_max` allows on an agent.
     harm += std::min(free_cpus, free_mem) / 8 + (free.gpus() > Quantity{} ? 4 : 0);
-    if (const auto slots = cluster.slots(agent)) {
+    if (const auto slots = cluster.free_slots(agent)) {
       harm += std::max(0.0,
                        std::min(free_cpus, free_mem) / (*slots + 1) - std::max(own_cpus, own_mem)) *
               20;
     }
     if (!headrooms.empty()) {
       const Headroom& kept = headrooms[agent];
-      harm += std::max(harm_to_headroom(kept.cpus / total.cpus, free_cpus - own_cpus),
-                       harm_to_headroom(kept.mem / total.mem, free_mem - own_mem));
+      harm += std::max(headroom_penalty(kept.cpus / total.cpus, free_cpus - own_cpus),
+                       headroom_penalty(kept.mem / total.mem, free_mem - own_mem));
     }
     if (harm < best.first && !cluster.admits(shape, agent)) continue;
     ++fits;
@@ -79,7 +79,7 @@ std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint3
 
 // Returns a move for each task, in the order in which to place them. Large tasks come before small
 // tasks. Within each of the two groups, tasks with fewer suitable agents come first.
-std::vector<Move> hardest_first(const Arrangement& cluster, const Reach& reach,
+std::vector<Move> hardest_first(const Arrangement& cluster, const EligibleAgents& reach,
                                 std::span<const std::uint32_t> tasks) {
   std::vector<std::tuple<bool, std::size_t, double, std::uint32_t, std::uint32_t>> keys;
   keys.reserve(tasks.size());
@@ -87,7 +87,7 @@ std::vector<Move> hardest_first(const Arrangement& cluster, const Reach& reach,
     const std::uint32_t shape = cluster.shape_of(task);
     const Resources& needs = cluster.state().shapes[shape].needs.resources;
     const std::vector<std::uint32_t>& agents = reach.agents_of(shape);
-    const Reach::Group& total = reach.groups[reach.group_of[shape]];
+    const EligibleAgents::Group& total = reach.groups[reach.group_of[shape]];
     double size =
         std::max(part_of_amount(needs.cpus(), total.cpus), part_of_amount(needs.mem(), total.mem)) +
         part_of_amount(needs.gpus(), 1000);
@@ -106,8 +106,8 @@ std::vector<Move> hardest_first(const Arrangement& cluster, const Reach& reach,
   return moves;
 }
 
-Moves pack_evenly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks,
-                  std::span<const Headroom> headrooms) {
+Moves pack_evenly(Arrangement& cluster, const EligibleAgents& reach,
+                  std::span<const std::uint32_t> tasks, std::span<const Headroom> headrooms) {
   std::vector<Move> left = hardest_first(cluster, reach, tasks);
   Moves moves;
   moves.all.reserve(left.size());
@@ -155,8 +155,8 @@ bool evict_within_budgets(Arrangement& cluster, std::span<Move> moves, std::size
   return all;
 }
 
-Moves pack_tightly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks,
-                   std::span<const Headroom> headrooms) {
+Moves pack_tightly(Arrangement& cluster, const EligibleAgents& reach,
+                   std::span<const std::uint32_t> tasks, std::span<const Headroom> headrooms) {
   const Arrangement::Mark mark = cluster.mark();
   Moves even = pack_evenly(cluster, reach, tasks, headrooms);
   if (even.unplaced == 0 || tasks.size() > kRepackedTasksMax) return even;

@@ -33,7 +33,7 @@ bool evict_within_budgets(Arrangement& cluster, std::span<Move> moves, std::size
 // Places the tasks and returns their moves. Either none of the tasks has an agent, or they are all
 // the tasks that must leave one cordoned agent. `headrooms` is empty or has one entry for each
 // agent.
-Moves pack_tightly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks,
-                   std::span<const Headroom> headrooms = {});
+Moves pack_tightly(Arrangement& cluster, const EligibleAgents& reach,
+                   std::span<const std::uint32_t> tasks, std::span<const Headroom> headrooms = {});
 
 }  // namespace meseta::planning

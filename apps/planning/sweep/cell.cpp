@@ -70,7 +70,7 @@ Result<std::string> encoded_cell(const std::string& path,
   cell.imported_from = plan->scenario.imported_from;
   cell.imported_at = plan->scenario.imported_at;
   cell.currency = plan->scenario.currency;
-  cell.unpriced = unpriced_note(money_before_run(plan->scenario));
+  cell.unpriced_note = unpriced_note(money_before_run(plan->scenario));
   for (const FrameworkSpec& framework : plan->scenario.frameworks) {
     cell.has_jobs = cell.has_jobs || replays_jobs(plan->scenario, framework);
   }

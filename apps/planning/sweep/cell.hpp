@@ -23,7 +23,7 @@ struct Cell {
   std::vector<ImportLoss> losses = {};
   std::string currency = {};
   // A sentence about the agents that have no price and are therefore missing from the costs.
-  std::string unpriced = {};
+  std::string unpriced_note = {};
   bool has_jobs = false;  // True if the scenario replays a log of parallel jobs.
   std::string hint = {};  // Hints on how the scenario could run faster, one per line.
   bool replays_log = false;
@@ -44,7 +44,7 @@ struct Cell {
     v("goals", self.goals);
     v("losses", self.losses);
     v("currency", self.currency);
-    v("unpriced", self.unpriced);
+    v("unpriced", self.unpriced_note);
     v("has_jobs", self.has_jobs);
     v("hint", self.hint);
     v("replays_log", self.replays_log);

@@ -14,7 +14,7 @@ namespace meseta::planning {
 
 Claims::Claims(std::string folder, Duration silence_max)
     : folder_(std::move(folder)), silence_max_(silence_max) {
-  std::ifstream("/proc/sys/kernel/random/boot_id") >> computer_;
+  std::ifstream("/proc/sys/kernel/random/boot_id") >> boot_id_;
 }
 
 Claims::~Claims() {
@@ -34,7 +34,7 @@ Result<bool> Claims::take(const std::string& name) {
       // Lock the file before writing to it. Otherwise another process could see a signed but
       // unlocked claim, and conclude that its owner is dead.
       (void)::flock(descriptor, LOCK_EX);
-      sign(owned_[name] = {descriptor, number});
+      write_heartbeat(owned_[name] = {descriptor, number});
       return true;
     }
     if (errno != EEXIST) return refuse("cannot write " + file + ": " + std::strerror(errno));
@@ -51,20 +51,20 @@ bool Claims::owner_is_dead(const std::string& file) {
   const std::string text(buffer.data(), size < 0 ? 0 : static_cast<std::size_t>(size));
   // The lock is tested only if the owner ran on this computer, because some file systems do not
   // show locks from other computers.
-  const bool ended = !computer_.empty() && text.starts_with(computer_) &&
+  const bool ended = !boot_id_.empty() && text.starts_with(boot_id_) &&
                      ::flock(descriptor, LOCK_SH | LOCK_NB) == 0;
   if (descriptor >= 0) ::close(descriptor);
   const Duration now = clock_.elapsed();
-  Seen& seen = seen_.try_emplace(file, Seen{text, now}).first->second;
+  SeenClaim& seen = seen_.try_emplace(file, SeenClaim{text, now}).first->second;
   if (seen.text != text) seen = {text, now};
   return ended || now - seen.since >= silence_max_;
 }
 
 // Writes this process's identity and heartbeat count to the claim file. A write error is ignored:
 // another process then takes over the piece, which only costs time.
-void Claims::sign(const Owned& claim) const {
+void Claims::write_heartbeat(const OwnedClaim& claim) const {
   const std::string text =
-      computer_ + " " + std::to_string(::getpid()) + " " + std::to_string(beats_) + "\n";
+      boot_id_ + " " + std::to_string(::getpid()) + " " + std::to_string(beats_) + "\n";
   [[maybe_unused]] const ssize_t written = ::pwrite(claim.descriptor, text.data(), text.size(), 0);
 }
 
@@ -73,7 +73,7 @@ void Claims::beat() {
   next_beat_ = clock_.elapsed() + kBeat;
   ++beats_;
   for (const auto& [name, claim] : owned_) {
-    sign(claim);
+    write_heartbeat(claim);
     // Closing a duplicate of the descriptor makes a network file system send the written data to
     // the server.
     ::close(::dup(claim.descriptor));

@@ -39,31 +39,31 @@ class Claims {
   void beat();
 
  private:
-  struct Owned {
+  struct OwnedClaim {
     int descriptor;
     unsigned number;
   };
-  struct Seen {
+  struct SeenClaim {
     std::string text;
     Duration since;
   };
 
   [[nodiscard]] std::string path(const std::string& name, unsigned number) const;
   [[nodiscard]] bool owner_is_dead(const std::string& file);
-  void sign(const Owned& claim) const;
+  void write_heartbeat(const OwnedClaim& claim) const;
 
   std::string folder_;
   Duration silence_max_;
   // The kernel's boot id, which identifies this computer and changes with every boot.
-  std::string computer_;
+  std::string boot_id_;
   Stopwatch clock_;
   Duration next_beat_;
   std::uint64_t beats_ = 0;
   // The claims that this process holds, keyed by the name of the piece.
-  std::map<std::string, Owned> owned_;
+  std::map<std::string, OwnedClaim> owned_;
   // For each path of another process's claim file, its latest content and since when that content
   // is unchanged.
-  std::map<std::string, Seen> seen_;
+  std::map<std::string, SeenClaim> seen_;
 };
 
 }  // namespace meseta::planning

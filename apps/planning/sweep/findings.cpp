@@ -29,12 +29,12 @@ SweepFindings::SweepFindings(const SweepPlan& plan, std::vector<Row> rows)
     rows_[run].values = std::move(values);
   }
   const std::vector<std::size_t> columns = shown();
-  confident_.assign(plan.cells.size(), true);
+  has_intervals_.assign(plan.cells.size(), true);
   for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
     if (!plan.cells[cell].same_jobs) continue;
     std::vector<std::size_t> judged = columns;
     for (const std::string& name : plan.cells[cell].goal_figures) judged.push_back(index[name]);
-    confident_[cell] = seeds_differ(cell, judged);
+    has_intervals_[cell] = seeds_differ(cell, judged);
   }
 }
 
@@ -46,8 +46,8 @@ bool SweepFindings::seeds_differ(std::size_t cell, std::span<const std::size_t> 
   });
 }
 
-bool SweepFindings::gives_confidence() const {
-  return std::find(confident_.begin(), confident_.end(), true) != confident_.end();
+bool SweepFindings::has_intervals() const {
+  return std::find(has_intervals_.begin(), has_intervals_.end(), true) != has_intervals_.end();
 }
 
 std::optional<double> SweepFindings::value(std::size_t run, std::size_t column) const {
@@ -74,7 +74,7 @@ std::optional<CellFigure> SweepFindings::figure(std::size_t cell, std::size_t co
     const auto met = static_cast<std::uint64_t>(std::count(values.begin(), values.end(), 1.0));
     figure.interval = chance_of_success(met, values.size());
   }
-  if (!confident_[cell]) figure.interval.reset();
+  if (!has_intervals_[cell]) figure.interval.reset();
   return figure;
 }
 

@@ -58,9 +58,9 @@ class SweepFindings {
 
   // Returns true if the cell's statistics have confidence intervals. They have none if all runs of
   // the cell replay the same jobs and have nearly the same results.
-  [[nodiscard]] bool gives_confidence(std::size_t cell) const { return confident_[cell]; }
+  [[nodiscard]] bool has_intervals(std::size_t cell) const { return has_intervals_[cell]; }
   // Returns true if at least one cell has confidence intervals.
-  [[nodiscard]] bool gives_confidence() const;
+  [[nodiscard]] bool has_intervals() const;
 
  private:
   [[nodiscard]] bool seeds_differ(std::size_t cell, std::span<const std::size_t> columns) const;
@@ -68,7 +68,7 @@ class SweepFindings {
   const SweepPlan& plan_;
   // The result of each run, with one value for each entry of the plan's `columns`.
   std::vector<Row> rows_;
-  std::vector<bool> confident_;  // For each cell, the result of gives_confidence().
+  std::vector<bool> has_intervals_;  // For each cell, the result of has_intervals().
 };
 
 inline constexpr std::size_t kGoalsMetColumn = 0;

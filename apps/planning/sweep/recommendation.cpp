@@ -20,7 +20,7 @@ namespace {
 struct Ranking {
   CellGroup best;
   double mean = 0;
-  std::size_t others = 0;
+  std::size_t other_count = 0;
   // The names of the settings that are not clearly different from the best setting.
   std::vector<std::string> close = {};
   // True if more seeds might show a clear difference between the best setting and a setting in
@@ -108,13 +108,15 @@ void keep_most_complete(const SweepFindings& findings, std::vector<CellGroup>& c
 // faults vary and all cells qualify, the candidates are the lines of the chart instead. Money is
 // always compared cell by cell. It is not compared at all if the cells differ in their unpriced
 // agents, because an agent without a price would make its cell look cheaper.
-std::vector<CellGroup> rivals_in(const SweepFindings& findings, std::size_t column) {
+std::vector<CellGroup> candidates_in(const SweepFindings& findings, std::size_t column) {
   const SweepPlan& plan = findings.plan();
   std::vector<CellGroup> good = good_choices(findings);
   keep_most_complete(findings, good);
   for (CellGroup& one : good) one.cells = {worst_cell(findings, one, column)};
   if (plan.columns[column].unit == Measure::Unit::Money) {
-    const auto lacks = [&](const CellGroup& one) { return plan.cells[one.cells.front()].unpriced; };
+    const auto lacks = [&](const CellGroup& one) {
+      return plan.cells[one.cells.front()].unpriced_note;
+    };
     const auto alike = [&](const CellGroup& one) { return lacks(one) == lacks(good.front()); };
     return std::ranges::all_of(good, alike) ? good : std::vector<CellGroup>{};
   }
@@ -124,7 +126,7 @@ std::vector<CellGroup> rivals_in(const SweepFindings& findings, std::size_t colu
   return lines ? grid.lines() : good;
 }
 
-std::string name_of_rival(const CellGroup& rival) {
+std::string candidate_name(const CellGroup& rival) {
   const std::string labels = listed_labels(rival.labels);
   return rival.labels.size() > 1 ? "(" + labels + ")" : labels;
 }
@@ -153,8 +155,8 @@ std::string setting_of(const SweepPlan& plan, const std::vector<std::string>& la
 
 // Returns the candidate's mean in each of `columns`, with the sign chosen so that lower is better.
 // These values break ties between candidates with the same mean.
-std::vector<double> marks_of(const SweepFindings& findings, const CellGroup& rival,
-                             const std::vector<std::size_t>& columns) {
+std::vector<double> scores_of(const SweepFindings& findings, const CellGroup& rival,
+                              const std::vector<std::size_t>& columns) {
   std::vector<double> marks;
   for (const std::size_t column : columns) {
     const auto own = findings.difference(rival.cells, {}, column);
@@ -176,7 +178,9 @@ std::optional<Ranking> ranking_of(const SweepFindings& findings,
   std::sort(means.begin(), means.end());
   if (means.size() < 2 || means.front().first == means.back().first) return std::nullopt;
   const std::vector<std::size_t> shown = findings.shown();
-  const auto marks = [&](const auto& one) { return marks_of(findings, rivals[one.second], shown); };
+  const auto marks = [&](const auto& one) {
+    return scores_of(findings, rivals[one.second], shown);
+  };
   for (std::size_t i = 1; means[i].first == means[0].first; ++i) {
     if (marks(means[i]) < marks(means[0])) std::swap(means[i], means[0]);
   }
@@ -188,7 +192,7 @@ std::optional<Ranking> ranking_of(const SweepFindings& findings,
     const auto difference = findings.difference(rivals[rival].cells, ranking.best.cells, column);
     const bool clear = difference && difference->interval &&
                        (difference->interval->low > error || difference->interval->high < -error);
-    if (!clear) ranking.close.push_back(name_of_rival(rivals[rival]));
+    if (!clear) ranking.close.push_back(candidate_name(rivals[rival]));
     if (!clear && difference && std::abs(difference->mean) > error) ranking.needs_seeds = true;
   }
   return ranking;
@@ -219,7 +223,7 @@ std::string figure_clause(const SweepFindings& findings, const CellGroup& choice
   return ".";
 }
 
-std::string without_good_cell(const SweepFindings& findings, bool in_words) {
+std::string missed_goals_headline(const SweepFindings& findings, bool in_words) {
   const auto good_seeds = [&](std::size_t cell) { return findings.seeds_that_meet_goals(cell); };
   const auto worst = [&](const CellGroup& one) {
     return std::ranges::min(one.cells, {}, good_seeds);
@@ -238,7 +242,7 @@ std::string without_good_cell(const SweepFindings& findings, bool in_words) {
 
 // Returns the headline for a sweep in which only the faults vary, so that there is no setting to
 // recommend.
-std::string effect_of_faults(const SweepFindings& findings, bool in_words) {
+std::string faults_headline(const SweepFindings& findings, bool in_words) {
   const SweepPlan& plan = findings.plan();
   CellGroup all = choices_in(plan.grid).front();
   const std::string figure = figure_clause(findings, all);
@@ -252,7 +256,7 @@ std::string effect_of_faults(const SweepFindings& findings, bool in_words) {
 
 // Returns a sentence that declines to recommend anything if the metric `name` is a wait, and the
 // settings change it by less than the error of the trace replay. Otherwise returns an empty string.
-std::string doubt_of_figure(const SweepFindings& findings, const std::string& name) {
+std::string figure_caveat(const SweepFindings& findings, const std::string& name) {
   const SweepPlan& plan = findings.plan();
   const ReplayError* const replay = error_of_wait(plan.wait_errors, name);
   if (replay == nullptr) return "";
@@ -266,14 +270,14 @@ std::string doubt_of_figure(const SweepFindings& findings, const std::string& na
   }
   if (means.size() < 2) return "";
   const auto [least, most] = std::ranges::minmax(means);
-  return doubt_of_effect(name, *replay, Duration{static_cast<std::int64_t>((most - least) * 1e9)});
+  return caveat_on_effect(name, *replay, Duration{static_cast<std::int64_t>((most - least) * 1e9)});
 }
 
 // Returns a sentence that declines to recommend anything if the replay's error hides the effect of
 // the settings, and otherwise an empty string. The first wait metric that the sweep compares
 // decides this. If some setting misses the goals, the goals' metrics are considered before the
 // shown metrics.
-std::string doubt_of_sweep(const SweepFindings& findings) {
+std::string sweep_caveat(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   if (plan.wait_errors.empty()) return "";
   std::vector<std::string> names;
@@ -281,9 +285,9 @@ std::string doubt_of_sweep(const SweepFindings& findings) {
     names = plan.cells.front().goal_figures;
   for (const std::size_t column : findings.shown()) names.push_back(plan.columns[column].name);
   for (const std::string& name : names) {
-    if (error_of_wait(plan.wait_errors, name) != nullptr) return doubt_of_figure(findings, name);
+    if (error_of_wait(plan.wait_errors, name) != nullptr) return figure_caveat(findings, name);
   }
-  return doubt_of_figure(findings, "job_waiting.mean");
+  return figure_caveat(findings, "job_waiting.mean");
 }
 
 }  // namespace
@@ -301,10 +305,10 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
                        : "The scenario has no goals") +
             figure_clause(findings, {.cells = {0}})};
   }
-  if (varies_only_faults(grid)) return {effect_of_faults(findings, in_words)};
-  if (std::string doubt = doubt_of_sweep(findings); !doubt.empty()) return {std::move(doubt)};
+  if (varies_only_faults(grid)) return {faults_headline(findings, in_words)};
+  if (std::string doubt = sweep_caveat(findings); !doubt.empty()) return {std::move(doubt)};
   std::vector<CellGroup> good = good_choices(findings);
-  if (good.empty()) return {without_good_cell(findings, in_words)};
+  if (good.empty()) return {missed_goals_headline(findings, in_words)};
   const bool has_faults = good[0].cells.size() > 1;
   const std::string goals = has_faults ? "the goals with every fault" : "the goals";
   if (good.size() == 1) {
@@ -325,9 +329,9 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
             good[0].cells};
   if (good.size() < before) text += "among those with room for the most jobs, ";
   for (const std::size_t column : findings.shown()) {
-    const auto ranking = ranking_of(findings, rivals_in(findings, column), column);
+    const auto ranking = ranking_of(findings, candidates_in(findings, column), column);
     const std::string& name = plan.columns[column].name;
-    if (!ranking || !doubt_of_figure(findings, name).empty()) continue;
+    if (!ranking || !figure_caveat(findings, name).empty()) continue;
     text += setting_of(plan, ranking->best.labels, in_words) +
             (more_is_better(name) ? " has the highest " : " has the lowest ") +
             figure_phrase(name) + ", " + value_with_unit(plan, column, ranking->mean);
@@ -350,7 +354,7 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
 
 bool ranking_needs_seeds(const SweepFindings& findings) {
   return std::ranges::any_of(findings.shown(), [&](std::size_t column) {
-    const auto ranking = ranking_of(findings, rivals_in(findings, column), column);
+    const auto ranking = ranking_of(findings, candidates_in(findings, column), column);
     return ranking && ranking->needs_seeds;
   });
 }
@@ -359,9 +363,9 @@ std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
                               const std::string& name) {
   constexpr std::size_t kNamedMax = 5;
   const SweepPlan& plan = findings.plan();
-  const std::vector<CellGroup> rivals = rivals_in(findings, column);
-  if (rivals.size() < 2 || !doubt_of_sweep(findings).empty()) return "";
-  if (!doubt_of_figure(findings, plan.columns[column].name).empty())
+  const std::vector<CellGroup> rivals = candidates_in(findings, column);
+  if (rivals.size() < 2 || !sweep_caveat(findings).empty()) return "";
+  if (!figure_caveat(findings, plan.columns[column].name).empty())
     return name + " differs by less than the error of the replay.";
   const std::size_t choices = choices_in(plan.grid).size();
   std::string text = name;
@@ -377,10 +381,10 @@ std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
   if (!ranking) return text + " does not differ.";
   const std::vector<std::string>& close = ranking->close;
   text += (more_is_better(plan.columns[column].name) ? " is highest with " : " is lowest with ") +
-          name_of_rival(ranking->best);
+          candidate_name(ranking->best);
   if (plan.seeds.count() == 1) return text + ".";
-  if (close.empty()) return text + (findings.gives_confidence() ? ", clearly." : ".");
-  if (close.size() == ranking->others) return text + ", but no difference is clear.";
+  if (close.empty()) return text + (findings.has_intervals() ? ", clearly." : ".");
+  if (close.size() == ranking->other_count) return text + ", but no difference is clear.";
   if (close.size() > kNamedMax) {
     return text + ". " + with_separators(close.size()) + " others are not clearly different.";
   }

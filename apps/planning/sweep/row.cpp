@@ -81,8 +81,8 @@ Row row_of(const Summary& summary, std::span<const Goal> goals, std::span<const 
   for (const auto& [path, measure] : measures(summary)) all[path] = measure;
   for (const FrameworkSummary& framework : summary.frameworks_detail) {
     const std::string suffix = " for " + framework.name;
-    const auto is_its = [&](const Column& column) { return column.name.ends_with(suffix); };
-    if (std::none_of(columns.begin(), columns.end(), is_its)) continue;
+    const auto matches = [&](const Column& column) { return column.name.ends_with(suffix); };
+    if (std::none_of(columns.begin(), columns.end(), matches)) continue;
     for (const auto& [path, measure] : measures(framework)) all[path + suffix] = measure;
   }
   for (const GroupWaits& account : summary.accounts) {

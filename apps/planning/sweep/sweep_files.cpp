@@ -78,9 +78,9 @@ void write_cell(JsonWriter& json, const Grid& grid, std::size_t cell) {
   json.close();
 }
 
-void write_doubts_of_cell(JsonWriter& json, const Cell& cell) {
+void write_cell_caveats(JsonWriter& json, const Cell& cell) {
   if (!cell.losses.empty()) write_losses(json, loss_summaries(cell.losses));
-  if (!cell.unpriced.empty()) json.key("unpriced").text(cell.unpriced);
+  if (!cell.unpriced_note.empty()) json.key("unpriced").text(cell.unpriced_note);
 }
 
 void write_texts(JsonWriter& json, const std::vector<std::string>& texts) {
@@ -138,7 +138,7 @@ std::string runs_json_lines(const SweepFindings& findings) {
     json.key("error").text(row.error);
     write_texts(json.key("violations"), row.violations);
     write_texts(json.key("warnings"), row.warnings);
-    write_doubts_of_cell(json, plan.cells[plan.cell_of(run)]);
+    write_cell_caveats(json, plan.cells[plan.cell_of(run)]);
     json.key("figures").open_object(JsonWriter::Shape::Flat);
     for (std::size_t i = 0; i < plan.columns.size(); ++i) {
       write_number(json.key(plan.columns[i].name), value_in_files(findings, run, i));
@@ -176,7 +176,7 @@ std::string cells_json_lines(const SweepFindings& findings) {
     json.key("meets_goals").boolean(findings.meets_goals(cell));
     json.key("recommended").boolean(std::ranges::count(best, cell) > 0);
     write_replay(plan.replay, json);
-    write_doubts_of_cell(json, plan.cells[cell]);
+    write_cell_caveats(json, plan.cells[cell]);
     json.key("figures").open_object(JsonWriter::Shape::Flat);
     for (std::size_t i = 0; i < plan.columns.size(); ++i) {
       const auto statistics = statistics_of(findings, cell, i);

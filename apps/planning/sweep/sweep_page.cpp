@@ -126,7 +126,7 @@ FigurePage sweep_page(const SweepFindings& findings) {
                   .notes = sweep_verdicts(findings, true),
                   .tables = tables_of_sweep(findings),
                   .answer = sweep_headline(findings, true),
-                  .doubts = caveats_of(sweep_losses(plan)),
+                  .caveats = caveats_of(sweep_losses(plan)),
                   .assumptions = assumptions_of_sweep(findings)};
   const std::vector<std::size_t> shown = findings.shown();
   for (const std::size_t column : shown) page.charts.push_back(chart_of_figure(findings, column));

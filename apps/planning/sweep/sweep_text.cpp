@@ -161,12 +161,13 @@ std::vector<std::string> sweep_assumptions(const SweepPlan& plan) {
   if (plan.replay.jobs > 0) lines.push_back(replay_sentence(plan.replay));
   if (const std::string& date = plan.cells.front().imported_at; !date.empty())
     lines.push_back("The data are from " + date + ".");
-  std::set<std::string> told;
-  for (std::size_t cell = 0; cell < plan.cells.size() && told.size() < kNamedInNotesMax; ++cell) {
-    const std::string& note = plan.cells[cell].unpriced;
-    if (note.empty() || !told.insert(note).second) continue;
+  std::set<std::string> reported;
+  for (std::size_t cell = 0; cell < plan.cells.size() && reported.size() < kNamedInNotesMax;
+       ++cell) {
+    const std::string& note = plan.cells[cell].unpriced_note;
+    if (note.empty() || !reported.insert(note).second) continue;
     const bool all =
-        std::ranges::all_of(plan.cells, [&](const Cell& one) { return one.unpriced == note; });
+        std::ranges::all_of(plan.cells, [&](const Cell& one) { return one.unpriced_note == note; });
     lines.push_back(all ? note : "With " + listed_labels(plan.grid.labels(cell)) + ": " + note);
   }
   return lines;
@@ -175,7 +176,7 @@ std::vector<std::string> sweep_assumptions(const SweepPlan& plan) {
 std::vector<std::string> sweep_assumptions(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   std::vector<std::string> lines = sweep_assumptions(plan);
-  if (!findings.gives_confidence()) {
+  if (!findings.has_intervals()) {
     lines.front() = kNoConfidenceText;
     if (plan.stopped_early)
       lines.front() +=
@@ -183,7 +184,7 @@ std::vector<std::string> sweep_assumptions(const SweepFindings& findings) {
     return lines;
   }
   for (std::size_t cell = 0; cell < plan.cells.size() && plan.seeds.count() > 1; ++cell) {
-    if (findings.gives_confidence(cell)) continue;
+    if (findings.has_intervals(cell)) continue;
     lines.front() +=
         " Settings whose seeds replay the same jobs and hardly differ have no interval.";
     break;
@@ -211,7 +212,7 @@ std::vector<std::string> sweep_verdicts(const SweepFindings& findings, bool in_w
                       figure_text(figure->interval->low, Measure::Unit::Fraction) + " to " +
                       figure_text(figure->interval->high, Measure::Unit::Fraction) +
                       ", with 95 % confidence.");
-    } else if (findings.gives_confidence() && figure && figure->min < figure->max) {
+    } else if (findings.has_intervals() && figure && figure->min < figure->max) {
       notes.push_back(name + " is between " + figure_text(figure->min, unit) + " and " +
                       figure_text(figure->max, unit) + " in single runs.");
     }

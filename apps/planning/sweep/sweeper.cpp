@@ -18,33 +18,33 @@ namespace meseta::planning {
 namespace {
 
 // How long a process waits before it checks again on the runs that other processes have claimed.
-constexpr Duration kLookAgain = milliseconds(200);
+constexpr Duration kClaimPollInterval = milliseconds(200);
 
 class Sweeper {
  public:
   Sweeper(const SweepPlan& plan, RowFolder* folder)
-      : plan_(plan), folder_(folder), open_(plan.runs()) {
-    std::iota(open_.begin(), open_.end(), 0);
+      : plan_(plan), folder_(folder), pending_(plan.runs()) {
+    std::iota(pending_.begin(), pending_.end(), 0);
     swept_.rows.resize(plan.runs());
   }
 
   // Adopts results that were already computed. `earlier` must hold the rows for the first `seeds`
   // seeds of each cell.
-  void take_over(SweptRows earlier, std::size_t seeds) {
+  void adopt_rows(SweptRows earlier, std::size_t seeds) {
     swept_.simulated = earlier.simulated;
     for (std::size_t i = 0; i < earlier.rows.size(); ++i)
-      note(i / seeds * plan_.seeds.count() + i % seeds, std::move(earlier.rows[i]));
-    std::erase_if(open_, [&](std::size_t run) { return run % plan_.seeds.count() < seeds; });
+      record_row(i / seeds * plan_.seeds.count() + i % seeds, std::move(earlier.rows[i]));
+    std::erase_if(pending_, [&](std::size_t run) { return run % plan_.seeds.count() < seeds; });
   }
 
   Result<SweptRows> sweep() {
-    std::erase_if(open_, [this](std::size_t run) { return is_kept(run); });
+    std::erase_if(pending_, [this](std::size_t run) { return load_stored_row(run); });
     RunCount count(terminal());
     RunCount::Step step(plan_.speaks ? &count : nullptr, plan_.runs(), done_);
     for (;;) {
       TRY(start_runs());
       if (done_ == plan_.runs()) return with_repaired_rows();
-      if (auto ended = pieces_.wait(kLookAgain)) {
+      if (auto ended = pieces_.wait(kClaimPollInterval)) {
         TRY(finish(*ended));
       }
       if (folder_ != nullptr) folder_->claims().beat();
@@ -56,16 +56,16 @@ class Sweeper {
   // Starts runs until all job slots are busy, considering each remaining run at most once. Runs
   // that other processes have claimed move to the end of the queue.
   Result<void> start_runs() {
-    for (std::size_t left = open_.size(); left > 0 && pieces_.running() < plan_.jobs; --left) {
-      const std::size_t run = open_.front();
-      open_.pop_front();
-      if (is_kept(run)) continue;
+    for (std::size_t left = pending_.size(); left > 0 && pieces_.running() < plan_.jobs; --left) {
+      const std::size_t run = pending_.front();
+      pending_.pop_front();
+      if (load_stored_row(run)) continue;
       const Result<bool> own =
           folder_ == nullptr ? true : folder_->claims().take(folder_->name_of(run));
       TRY(own);
       if (!*own) {
-        open_.push_back(run);
-      } else if (is_kept(run)) {
+        pending_.push_back(run);
+      } else if (load_stored_row(run)) {
         // Another process finished the run between the first check and our claim.
         release(run);
       } else if (auto started =
@@ -81,17 +81,17 @@ class Sweeper {
   // run may have succeeded in another process.
   SweptRows with_repaired_rows() {
     for (std::size_t run = 0; run < plan_.runs(); ++run) {
-      if (!swept_.rows[run].error.empty()) (void)is_kept(run);
+      if (!swept_.rows[run].error.empty()) (void)load_stored_row(run);
     }
     return std::move(swept_);
   }
 
-  bool is_kept(std::size_t run) {
+  bool load_stored_row(std::size_t run) {
     if (folder_ == nullptr) return false;
     folder_->claims().beat();
     std::optional<Row> row = folder_->row(run);
     if (!row) return false;
-    note(run, *std::move(row));
+    record_row(run, *std::move(row));
     return true;
   }
 
@@ -110,7 +110,7 @@ class Sweeper {
       row = Row{.error =
                     ended.result ? "a run ended without a result" : ended.result.error().message};
     release(ended.piece);
-    note(ended.piece, *std::move(row));
+    record_row(ended.piece, *std::move(row));
     ++swept_.simulated;
     return {};
   }
@@ -119,7 +119,7 @@ class Sweeper {
     if (folder_ != nullptr) folder_->claims().release(folder_->name_of(run));
   }
 
-  void note(std::size_t run, Row row) {
+  void record_row(std::size_t run, Row row) {
     swept_.rows[run] = std::move(row);
     ++done_;
   }
@@ -128,7 +128,7 @@ class Sweeper {
   RowFolder* folder_;
   Pieces pieces_;
   // The runs that are not finished and that this process has not started.
-  std::deque<std::size_t> open_;
+  std::deque<std::size_t> pending_;
   SweptRows swept_;
   std::size_t done_ = 0;
 };
@@ -136,7 +136,7 @@ class Sweeper {
 bool seeds_agree(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
-    if (findings.gives_confidence(cell)) return false;
+    if (findings.has_intervals(cell)) return false;
     for (const std::size_t column : findings.shown()) {
       const ReplayError* const replay = error_of_wait(plan.wait_errors, plan.columns[column].name);
       const auto waits = findings.figure(cell, column);
@@ -164,7 +164,7 @@ Result<SweptRows> sweep_needed_seeds(SweepPlan& plan, RowFolder* folder) {
   if (!first || plan.stopped_early) return first;
   plan.seeds = all;
   Sweeper sweeper(plan, folder);
-  sweeper.take_over(*std::move(first), kFirstSeeds);
+  sweeper.adopt_rows(*std::move(first), kFirstSeeds);
   return sweeper.sweep();
 }
 

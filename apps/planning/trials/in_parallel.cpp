@@ -27,7 +27,7 @@ namespace {
 // status other than this one and 0 means that the child crashed.
 constexpr int kPieceRefused = 77;
 
-[[noreturn]] void do_piece(std::size_t piece, const PieceOfWork& work, int pipe) {
+[[noreturn]] void run_piece(std::size_t piece, const PieceOfWork& work, int pipe) {
   const Result<std::string> result = work(piece);
   std::string_view rest = result ? *result : result.error().message;
   while (!rest.empty()) {
@@ -67,7 +67,7 @@ Result<void> Pieces::start(std::size_t piece, const PieceOfWork& work) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (::getppid() != parent) ::_exit(1);
     ::close(ends[0]);
-    do_piece(piece, work, ends[1]);
+    run_piece(piece, work, ends[1]);
   }
   const int error = errno;
   ::close(ends[1]);

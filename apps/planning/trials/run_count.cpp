@@ -10,7 +10,8 @@ std::string run_count_text(const CountedRuns& counted, Duration elapsed) {
   std::string text = counted.step > 1 ? "step " + with_separators(counted.step) + ": " : "";
   text += with_separators(counted.done) + " of " + with_separators(counted.runs) +
           (counted.runs == 1 ? " run" : " runs");
-  if (const auto lately = static_cast<std::int64_t>(counted.done - counted.found); lately > 0) {
+  if (const auto lately = static_cast<std::int64_t>(counted.done - counted.already_done);
+      lately > 0) {
     const auto left = static_cast<std::int64_t>(counted.runs - counted.done);
     text += ", " + to_text(seconds(elapsed.ns / 1'000'000 * left / lately / 1000 + 1)) + " left";
   }
@@ -19,7 +20,8 @@ std::string run_count_text(const CountedRuns& counted, Duration elapsed) {
 
 RunCount::Step::Step(RunCount* count, std::size_t runs, std::size_t found)
     : count_(count),
-      counted_{.step = count == nullptr ? 1 : ++count->steps_, .runs = runs, .found = found} {}
+      counted_{
+          .step = count == nullptr ? 1 : ++count->steps_, .runs = runs, .already_done = found} {}
 
 RunCount::Step::~Step() {
   if (count_ != nullptr) count_->progress_.clear();

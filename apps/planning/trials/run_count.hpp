@@ -17,7 +17,7 @@ struct CountedRuns {
   std::size_t step = 1;
   std::size_t runs = 0;  // The total number of runs in the current step.
   // The number of the step's runs that were already finished when the step began.
-  std::size_t found = 0;
+  std::size_t already_done = 0;
   std::size_t done = 0;
 };
 
@@ -28,7 +28,7 @@ struct CountedRuns {
 class RunCount {
  public:
   explicit RunCount(const Terminal& screen) : progress_(screen.err, screen.width) {
-    progress_.also_in_logs();
+    progress_.enable_log_lines();
   }
 
   // Sets a name that later steps display instead of their number.

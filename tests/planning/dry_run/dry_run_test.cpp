@@ -60,8 +60,8 @@ TEST(DryRun, FitsOnlyIntoWhatOtherTasksLeave) {
   ClusterImage image = image_with_agents(2);
   add_batch_task(image, "other");
 
-  EXPECT_THAT(try_web(image, 3).misfits, IsEmpty());
-  EXPECT_THAT(try_web(image, 4).misfits,
+  EXPECT_THAT(try_web(image, 3).unfit_reasons, IsEmpty());
+  EXPECT_THAT(try_web(image, 4).unfit_reasons,
               ElementsAre(StartsWith("web: lacks cpus:1 for 1 instance")));
 }
 
@@ -135,7 +135,7 @@ TEST(DryRun, NamesOnlyTheVictimWithTheLowestPriority) {
 
   const DryRun found = try_web(image, 1);
 
-  EXPECT_THAT(found.misfits, IsEmpty());
+  EXPECT_THAT(found.unfit_reasons, IsEmpty());
   EXPECT_THAT(found.victims, ElementsAre("lowest of batch on host0, role *, priority -2"));
 }
 

@@ -40,13 +40,13 @@ std::string imported_files(bool anonymous) {
 TEST(SnapshotReader, ANodeOfTwoPartitionsIsOneAgentAndAJobIsSharedByItsNodes) {
   const ClusterSnapshot snapshot = slurm_snapshot();
 
-  EXPECT_EQ(snapshot.system, SeenSystem::Slurm);
+  EXPECT_EQ(snapshot.system, SourceSystem::Slurm);
   EXPECT_EQ(snapshot.agents.size(), 2U);
   ASSERT_EQ(snapshot.frameworks.size(), 1U);
-  const std::vector<SeenTask>& tasks = snapshot.frameworks.begin()->second.tasks;
+  const std::vector<SnapshotTask>& tasks = snapshot.frameworks.begin()->second.tasks;
   ASSERT_EQ(tasks.size(), 2U);
   EXPECT_EQ(tasks[1].agent, "alpha2");
-  EXPECT_EQ(tasks[1].needs, (SeenAmounts{.cpus = 4'000, .mem = 1'024'000}));
+  EXPECT_EQ(tasks[1].needs, (SnapshotAmounts{.cpus = 4'000, .mem = 1'024'000}));
 }
 
 TEST(SnapshotReader, AnErrorBeginsWithTheFile) {
@@ -71,10 +71,10 @@ placement::Selector only(const char* condition) {
 }
 
 ClusterSnapshot ruled_snapshot() {
-  ClusterSnapshot made{.system = SeenSystem::Kubernetes, .has_task_list = true};
+  ClusterSnapshot made{.system = SourceSystem::Kubernetes, .has_task_list = true};
   for (int i = 0; i < 20; ++i) {
     const std::string name = "secret" + std::to_string(i);
-    SeenAgent agent{.id = name, .name = name, .total = {.cpus = 1000}};
+    SnapshotAgent agent{.id = name, .name = name, .total = {.cpus = 1000}};
     agent.terms.labels = {{"secret-level", std::to_string(i % 4)}, {"secret-serial", name + "s"}};
     if (i % 4 == 3) agent.terms.taints = {{"secret", "secret"}};
     made.agents.push_back(agent);

@@ -36,7 +36,7 @@ TEST(SlurmValues, TheSumOfGpusIncludesThoseWithAModel) {
   const SlurmResources found =
       slurm_resources("cpu=8,mem=16G,node=2,gres/gpu=4,gres/gpu:a100=4").value_or(SlurmResources{});
 
-  EXPECT_EQ(found.amounts, (SeenAmounts{.cpus = 8'000, .mem = 16'384'000, .gpus = 4'000}));
+  EXPECT_EQ(found.amounts, (SnapshotAmounts{.cpus = 8'000, .mem = 16'384'000, .gpus = 4'000}));
   EXPECT_EQ(found.nodes, 2);
   EXPECT_EQ(found.gpu_models, std::vector<std::string>{"a100"});
 }

@@ -7,12 +7,12 @@
 namespace meseta::planning {
 namespace {
 
-TEST(MoneyBook, AMillionOfTheDearestAgentsForTenYearsDoNotOverflow) {
+TEST(CostLedger, AMillionOfTheDearestAgentsForTenYearsDoNotOverflow) {
   const Scenario scenario{
       .cluster = {{.count = 1'000'000, .resources = "cpus:1", .price = 10'000'000'000'000}}};
   const Census census(0);
 
-  const Money money = MoneyBook(scenario, census).close(days(3650));
+  const Money money = CostLedger(scenario, census).close(days(3650));
 
   EXPECT_EQ(money_text(money.total, ""), "1,200,000,000,000,000");
   EXPECT_FALSE(money_measures(money).front().measure.present);

@@ -14,13 +14,14 @@ TEST(FreeBlocks, OnlyThePositionWithEnoughOfBothPasses) {
     free.set(position + 1, {needs.cpus / 2, needs.mem});
     free.set(position + 2, {needs.cpus, needs.mem / 2});
     for (std::size_t block = 0; block < free.blocks(); ++block) {
-      EXPECT_EQ(free.passing(block, needs), block == position / 64 ? 1ULL << (position % 64) : 0);
+      EXPECT_EQ(free.fitting_mask(block, needs),
+                block == position / 64 ? 1ULL << (position % 64) : 0);
     }
   }
 }
 
 TEST(FreeBlocks, AnUnsetPositionDoesNotPassEvenForNothing) {
-  EXPECT_EQ(FreeBlocks(3).passing(0, {}), 0U);
+  EXPECT_EQ(FreeBlocks(3).fitting_mask(0, {}), 0U);
 }
 
 }  // namespace

@@ -35,7 +35,7 @@ class RuledCluster {
     for (std::uint32_t i = drained + below(9); i-- > 0;) {
       state.tasks.push_back({.shape = below(state.shapes.size()),
                              .agent = i < drained ? 0 : 1 + below(state.agents.size() - 1)});
-      state.seat(state.tasks.back());
+      state.allocate(state.tasks.back());
     }
   }
 
@@ -229,10 +229,10 @@ RC_GTEST_PROP(CopiesWithRules, AreCountedAfterALossAsTheyArePlaced, ()) {
     Arrangement cluster(state);
     CopyCounter counter(cluster, 1, true);
     lose(cluster, kDrainedAgent, {.preempt = true});
-    const std::uint64_t counted = counter.room().tasks;
+    const std::uint64_t counted = counter.count_fitting().tasks;
     RC_ASSERT(counted == place_copies(cluster, 1, true).count);
     std::uint64_t stopped = 0;
-    for (const ObstacleCount& one : obstacles_to(cluster, 1)) stopped += one.agents;
+    for (const UnfitCount& one : count_unfit(cluster, 1)) stopped += one.agents;
     RC_ASSERT(stopped == state.agents.size() - 1);
   });
 }

@@ -50,8 +50,9 @@ TEST(Progress, ALogGetsFewLinesButNoLongSilence) {
 }
 
 TEST(Progress, RunsThatWereFoundSayNothingOfTheTimeLeft) {
-  EXPECT_EQ(run_count_text({.runs = 20, .found = 10, .done = 10}, seconds(9)), "10 of 20 runs");
-  EXPECT_EQ(run_count_text({.step = 2, .runs = 20, .found = 10, .done = 12}, seconds(4)),
+  EXPECT_EQ(run_count_text({.runs = 20, .already_done = 10, .done = 10}, seconds(9)),
+            "10 of 20 runs");
+  EXPECT_EQ(run_count_text({.step = 2, .runs = 20, .already_done = 10, .done = 12}, seconds(4)),
             "step 2: 12 of 20 runs, 17 s left");
 }
 

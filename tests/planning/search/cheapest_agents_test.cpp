@@ -33,7 +33,7 @@ class CpuCluster {
                            .shape = state.shape_of({.needs = {.resources = needs},
                                                     .tenant = state.tenant_of(nullptr, "*")}),
                            .agent = agent});
-    state.seat(state.tasks.back());
+    state.allocate(state.tasks.back());
   }
 
   void start_some(std::mt19937& random) {
@@ -139,7 +139,7 @@ TEST(Shrinking, LeavesAnAgentThatIsKept) {
   ASSERT_EQ(plan.steps.size(), 1U);
   EXPECT_EQ(plan.steps[0].agent, 0U);
   EXPECT_EQ(plan.steps[0].moves.at(0).to, 1U);
-  EXPECT_EQ(plan.stays.at(0).reason, "kept");
+  EXPECT_EQ(plan.kept_agents.at(0).reason, "kept");
 }
 
 TEST(Shrinking, KeepsRoomInAnotherDomain) {
@@ -152,9 +152,9 @@ TEST(Shrinking, KeepsRoomInAnotherDomain) {
   const Shrinking plan =
       Shrinking::of(cluster.state, {.kept = cluster.no_agents(), .domains = domains});
 
-  ASSERT_EQ(plan.stays.size(), 2U);
-  EXPECT_LT(plan.stays[0].agent, 2U);
-  EXPECT_GE(plan.stays[1].agent, 2U);
+  ASSERT_EQ(plan.kept_agents.size(), 2U);
+  EXPECT_LT(plan.kept_agents[0].agent, 2U);
+  EXPECT_GE(plan.kept_agents[1].agent, 2U);
 }
 
 TEST(Purchase, IsAsCheapAsBruteForceAndProvesIt) {
@@ -176,9 +176,10 @@ TEST(Purchase, IsAsCheapAsBruteForceAndProvesIt) {
 }
 
 TEST(MixQueue, HasEachMixThatMeetsTheRowsOnceAndTheCheapestFirst) {
-  const Covering covering{.prices = {3, 5},
-                          .range = {{0, 0}, {4, 3}},
-                          .rows = {{.gives = {2, 4}, .needs = 7}, {.gives = {3, 1}, .needs = 4}}};
+  const Covering covering{
+      .prices = {3, 5},
+      .range = {{0, 0}, {4, 3}},
+      .rows = {{.coefficients = {2, 4}, .needs = 7}, {.coefficients = {3, 1}, .needs = 4}}};
   std::set<Mix> wanted;
   for (std::uint32_t a = 0; a <= 4; ++a) {
     for (std::uint32_t b = 0; b <= 3; ++b) {

@@ -48,7 +48,7 @@ class RealVictims {
   [[nodiscard]] const planning::VictimWatch& watch() const { return watch_; }
 
   void handled(const Handled& what, std::span<const Want> wants) {
-    watch_.see(what.event, what.now);
+    watch_.observe(what.event, what.now);
     if (what.event.body.is<TaskStarted>()) {
       const auto& started = what.event.as<TaskStarted>();
       const auto task = tasks_.find({started.framework, started.task});
@@ -84,8 +84,8 @@ class RealVictims {
   std::map<TaskId, Task> tasks_;
 };
 
-// RealMoney derives task launches and ends from the agents' events and reports them to a MoneyBook,
-// which computes the cost of the run.
+// RealMoney derives task launches and ends from the agents' events and reports them to a
+// CostLedger, which computes the cost of the run.
 class RealMoney {
  public:
   RealMoney(const Scenario& scenario, const Census& census) : book_(scenario, census) {}
@@ -94,19 +94,19 @@ class RealMoney {
     if (event.body.is<TaskEnded>()) {
       const auto& ended = event.as<TaskEnded>();
       const auto task = tasks_.extract({ended.framework, ended.task});
-      if (task) book_.hold(agent, ended.framework, *task.mapped(), -1, now);
+      if (task) book_.record_use(agent, ended.framework, *task.mapped(), -1, now);
     }
     for (const Want& want : wants) {
       if (want.verb != Want::Verb::Launch) continue;
       const RunTask& run = want.body.as<RunTask>();
       tasks_[{run.framework, run.task->name}] = run.task;
-      book_.hold(agent, run.framework, *run.task, 1, now);
+      book_.record_use(agent, run.framework, *run.task, 1, now);
     }
   }
   [[nodiscard]] Money close(Duration end) { return book_.close(end); }
 
  private:
-  planning::MoneyBook book_;
+  planning::CostLedger book_;
   std::map<TaskId, Ref<TaskInfo>> tasks_;
 };
 
@@ -212,7 +212,8 @@ Result<planning::RunOutcome> run_for_real(const planning::RunPlan& plan, const R
   planning::Tally tally(framework_count(plan.scenario));
   if (options.recorder != nullptr) tally.tell(*options.recorder);
   std::optional<RealVictims> victims;
-  if (plan.scenario.policy.preemption.enabled) tally.consult(victims.emplace(tally).watch());
+  if (plan.scenario.policy.preemption.enabled)
+    tally.set_victim_watch(victims.emplace(tally).watch());
   std::optional<RealMoney> money;
   if (planning::has_prices(plan.scenario)) money.emplace(plan.scenario, tally);
   RealWatch real_watch(histories, options.recorder, tally, victims ? &*victims : nullptr,

@@ -26,7 +26,7 @@ std::string findings_text(const std::string& head, const std::vector<std::string
 
 void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunReport& to) {
   std::string word = "unknown; the simulation timed out, see --simulation-timeout";
-  if (dry_run.finished && dry_run.misfits.empty()) {
+  if (dry_run.finished && dry_run.unfit_reasons.empty()) {
     to.fits = DryRunAnswer::Yes;
     word = dry_run.unchecked.empty() ? "yes" : "if these exist, which was not checked";
   } else if (dry_run.finished && hides_victims && !dry_run.exceeds_team_limit) {
@@ -35,8 +35,8 @@ void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunRepor
     to.fits = DryRunAnswer::No;
     word = "no";
   }
-  to.text += findings_text("Fits: " + word,
-                           to.fits == DryRunAnswer::Yes ? dry_run.unchecked : dry_run.misfits);
+  to.text += findings_text(
+      "Fits: " + word, to.fits == DryRunAnswer::Yes ? dry_run.unchecked : dry_run.unfit_reasons);
   if (dry_run.unrelated.empty()) return;
   to.text += findings_text("Already incomplete, and not in the file:", dry_run.unrelated);
 }
