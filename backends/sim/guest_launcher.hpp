@@ -30,7 +30,7 @@ class GuestLauncher {
   virtual void join(Place place) = 0;
   virtual void leave(Place place) = 0;
   virtual void vanish(Place place) = 0;
-  virtual void strike(Place place, std::uint32_t per_million, std::uint64_t strike) = 0;
+  virtual void crash_tasks(Place place, std::uint32_t per_million, std::uint64_t strike) = 0;
 };
 
 }  // namespace meseta

@@ -65,7 +65,7 @@ void SimLauncher::fail(Slot slot, Time now) {
 
 void SimLauncher::strike(NodeId agent, std::uint32_t per_million, std::uint64_t strike) {
   if (agent.value >= agents_.size()) return;
-  if (guest_ != nullptr) guest_->strike(place_of(agent), per_million, strike);
+  if (guest_ != nullptr) guest_->crash_tasks(place_of(agent), per_million, strike);
   const Time now = clock_.now();
   std::vector<Slot> struck;
   std::uint64_t ordinal = 0;

@@ -29,7 +29,7 @@ std::string one_line_word(const std::string& word) {
 
 std::string single_trial_of(const ExternalPlan& plan) {
   std::string words = plan.trial_flags + " --repeat 0 --";
-  for (const std::string& word : plan.terms.command) words += " " + one_line_word(word);
+  for (const std::string& word : plan.trial_options.command) words += " " + one_line_word(word);
   return words;
 }
 
@@ -44,7 +44,7 @@ std::set<std::string> ExternalPlan::kinds() const {
   return names;
 }
 
-std::string ExternalPlan::again(std::uint64_t seed) const {
+std::string ExternalPlan::rerun_command(std::uint64_t seed) const {
   return planning::check_command_for(
              check.scenario_path,
              planning::scenario_flags(check, one_line_word) + (kill ? " --kill" : ""),
@@ -52,13 +52,13 @@ std::string ExternalPlan::again(std::uint64_t seed) const {
          single_trial_of(*this);
 }
 
-std::string ExternalPlan::again(std::uint64_t seed, const std::string& shrunk_path) const {
+std::string ExternalPlan::rerun_command(std::uint64_t seed, const std::string& shrunk_path) const {
   return planning::check_command_for(shrunk_path, " --faults none", std::to_string(seed),
                                      one_line_word) +
          single_trial_of(*this);
 }
 
-std::string ExternalPlan::again_without_faults(std::uint64_t seed) const {
+std::string ExternalPlan::faultless_command(std::uint64_t seed) const {
   planning::CheckPlan plain{.overrides = check.overrides, .faults = "none"};
   if (!scenario().faults.empty()) plain.overrides.emplace_back("faults=[]");
   if (!scenario().external.faults.empty()) plain.overrides.emplace_back("external.faults=[]");

@@ -14,7 +14,7 @@ namespace meseta::harness {
 
 struct ExternalPlan {
   planning::CheckPlan check;
-  TrialTerms terms;
+  FrameworkTrialOptions trial_options;
   AllowedFaults allowed;
   // How often a shrunk scenario is repeated (--repeat). With 0, failures are not shrunk.
   std::uint32_t repetitions = 0;
@@ -26,7 +26,7 @@ struct ExternalPlan {
   std::string trial_flags;
   // The scenario's YAML, from which shrunk scenarios are made. It is read at the start, because the
   // user may edit the file while the check runs.
-  Result<YamlNode> portable;
+  Result<YamlNode> portable_yaml;
 
   [[nodiscard]] const Scenario& scenario() const { return check.campaign.request.scenario; }
   // Returns the names of the fault kinds that can occur: the kinds that are drawn at random, and
@@ -36,9 +36,9 @@ struct ExternalPlan {
 
   // These functions return the command line that runs one seed again: with its original faults,
   // with the faults of a shrunk scenario, or without faults.
-  [[nodiscard]] std::string again(std::uint64_t seed) const;
-  [[nodiscard]] std::string again(std::uint64_t seed, const std::string& shrunk_path) const;
-  [[nodiscard]] std::string again_without_faults(std::uint64_t seed) const;
+  [[nodiscard]] std::string rerun_command(std::uint64_t seed) const;
+  [[nodiscard]] std::string rerun_command(std::uint64_t seed, const std::string& shrunk_path) const;
+  [[nodiscard]] std::string faultless_command(std::uint64_t seed) const;
 };
 
 }  // namespace meseta::harness

@@ -27,18 +27,18 @@ std::optional<FaultShrinker::Faults> FaultShrinker::next() {
 }
 
 void FaultShrinker::note(const Faults& faults, bool failed) {
-  Tally& its = tallies_[faults];
-  ++its.runs;
+  Tally& counts = tallies_[faults];
+  ++counts.runs;
   if (failed) {
-    ++its.failures;
-    const bool surer = faults.size() == best_.size() && its.failures > tally().failures;
+    ++counts.failures;
+    const bool surer = faults.size() == best_.size() && counts.failures > tally().failures;
     if (faults.size() < best_.size() || surer) best_ = faults;
     std::erase_if(common_, [&](std::uint32_t fault) {
       return !std::binary_search(faults.begin(), faults.end(), fault);
     });
     drop_needless();
   }
-  if (--open_ == 0) begin_round();
+  if (--pending_ == 0) begin_round();
 }
 
 void FaultShrinker::note_unjudged(const Faults& faults) {
@@ -59,7 +59,7 @@ bool FaultShrinker::minimal() const {
 // time.
 void FaultShrinker::drop_needless() {
   const bool sure = tally().failures == options_.repetitions;
-  open_ -= std::erase_if(waiting_, [&](const Faults& faults) {
+  pending_ -= std::erase_if(waiting_, [&](const Faults& faults) {
     return faults.size() > best_.size() || (sure && faults.size() == best_.size());
   });
 }
@@ -76,12 +76,13 @@ void FaultShrinker::begin_round() {
     // Divide the round's trials among the subsets. If each subset gets all its repetitions now, the
     // winning subset needs no further round.
     for (const Faults& part : parts) {
-      const std::size_t room = options_.round_trials_max / parts.size();
-      waiting_.insert(waiting_.end(), std::min<std::size_t>(room, options_.repetitions), part);
+      const std::size_t trials_per_part = options_.round_trials_max / parts.size();
+      waiting_.insert(waiting_.end(), std::min<std::size_t>(trials_per_part, options_.repetitions),
+                      part);
     }
   }
   std::ranges::stable_sort(waiting_, {}, [](const Faults& faults) { return faults.size(); });
-  open_ = waiting_.size();
+  pending_ = waiting_.size();
 }
 
 // Returns subsets of best() that have not been tried, with the most promising first, and at most as

@@ -48,7 +48,7 @@ class FaultShrinker {
   void note(const Faults& faults, bool failed);
   void note_unjudged(const Faults& faults);
 
-  [[nodiscard]] bool done() const { return open_ == 0; }
+  [[nodiscard]] bool done() const { return pending_ == 0; }
   [[nodiscard]] bool minimal() const;
   [[nodiscard]] const Faults& best() const { return best_; }
   [[nodiscard]] Tally tally() const;  // Returns how often best() has run and failed.
@@ -63,7 +63,7 @@ class FaultShrinker {
   Faults common_;  // The faults that all failing sets have in common.
   std::map<Faults, Tally> tallies_;
   std::deque<Faults> waiting_;
-  std::size_t open_ = 0;  // The number of trials in this round that have no result yet.
+  std::size_t pending_ = 0;  // The number of trials in this round that have no result yet.
   std::uint32_t rounds_ = 0;
 };
 

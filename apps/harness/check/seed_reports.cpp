@@ -80,12 +80,12 @@ std::string mistake_lines(std::uint64_t number, const FailedSeed& seed, const st
   // The seed was shrunk for a different rule, so its shrunk scenario may not break this rule. Do
   // not show its faults or the command to repeat it.
   if (rule != seed.rule() && !seed.shrunk_path.empty()) return text;
-  if (seed.faults.size() == 0) text += hanging_lines("offers: " + seed.declined, 2);
-  if (seed.gave_up || seed.faults.size() == 0) text += end_of_output(seed.output);
-  return text + fault_lines(seed) + "  repeat with: " + seed.again + "\n";
+  if (seed.faults.size() == 0) text += hanging_lines("offers: " + seed.declined_offers, 2);
+  if (seed.abandoned || seed.faults.size() == 0) text += end_of_output(seed.output);
+  return text + fault_lines(seed) + "  repeat with: " + seed.rerun_command + "\n";
 }
 
-std::string what_was_tested(const SeedResults& results) {
+std::string coverage_text(const SeedResults& results) {
   const planning::Verdict& totals = results.totals;
   if (totals.seeds == 0) return "";
   if (results.faults_withheld) {
@@ -102,8 +102,8 @@ std::string what_was_tested(const SeedResults& results) {
             "; longest outage: " + to_text(results.longest_outage);
   }
   std::vector<std::string> struck;
-  struck.reserve(results.struck.size());
-  for (const auto& [kind, count] : results.struck)
+  struck.reserve(results.fault_counts.size());
+  for (const auto& [kind, count] : results.fault_counts)
     struck.push_back(kind + "=" + std::to_string(count));
   text +=
       "\n" + hanging_lines(
@@ -113,21 +113,23 @@ std::string what_was_tested(const SeedResults& results) {
          hanging_lines("faults that never struck: " + boost::join(totals.kinds_missing, ", "), 0);
 }
 
-std::string bottom_line(const SeedResults& results) {
+std::string conclusion_text(const SeedResults& results) {
   if (results.faults_withheld) {
     return results.failed.empty()
                ? "nothing was tested: the run without faults has no verdict\n"
                : "the framework fails without faults, so there is no verdict on faults\n";
   }
-  if (!results.unstruck.empty()) return "no fault struck, so there is no verdict on faults\n";
+  if (!results.no_fault_reason.empty())
+    return "no fault struck, so there is no verdict on faults\n";
   const bool whole = results.incomplete.empty() && results.unjudged.empty();
-  const std::string gave_up = "the framework gave up in " + seeds_share(results.gave_up, results) +
-                              seeds_listed(results.gave_up_seeds);
+  const std::string gave_up = "the framework gave up in " +
+                              seeds_share(results.abandoned, results) +
+                              seeds_listed(results.abandoned_seeds);
   if (whole && results.failed.empty())
-    return results.gave_up == 0 ? "no seed failed\n" : "no seed failed, but " + gave_up;
+    return results.abandoned == 0 ? "no seed failed\n" : "no seed failed, but " + gave_up;
   if (results.totals.seeds == 0) return "nothing was tested: no seed has a verdict\n";
   const bool plain = results.without_faults == SeedResults::WithoutFaults::Failed;
-  return (results.gave_up == 0 ? "" : "without breaking a rule, " + gave_up) +
+  return (results.abandoned == 0 ? "" : "without breaking a rule, " + gave_up) +
          seeds_share(results.failed.size(), results) + " failed" +
          (plain ? " without faults" : "") + (whole ? "\n" : "; the check is incomplete\n");
 }
@@ -167,7 +169,7 @@ void write_failed_seed(JsonWriter& json, std::uint64_t number, const FailedSeed&
   planning::write_failure(json, {.seed = number,
                                  .what = first.what,
                                  .scenario = seed.shrunk_path,
-                                 .again = seed.again,
+                                 .again = seed.rerun_command,
                                  .last_events = boost::join(first.story, "\n") + "\n"});
   write_finding_keys(json, first);
   json.key("rules").open_array(JsonWriter::Shape::Flat);
@@ -181,7 +183,7 @@ void write_failed_seed(JsonWriter& json, std::uint64_t number, const FailedSeed&
   json.key("repetitions_unjudged").number(seed.repetitions.unjudged);
   json.key("minimal").boolean(seed.minimal);
   json.key("output").text(seed.output);
-  json.key("offers").text(seed.declined);
+  json.key("offers").text(seed.declined_offers);
   json.close();
 }
 
@@ -212,8 +214,8 @@ std::string seeds_text(const SeedResults& results) {
     findings += "\n" + rule + ": " + share(seeds.size(), {seeds.begin(), seeds.end()}) +
                 mistake_lines(seeds.front(), results.failed.at(seeds.front()), rule);
   }
-  return what_was_tested(results) + findings + (findings.empty() ? "" : "\n") +
-         bottom_line(results);
+  return coverage_text(results) + findings + (findings.empty() ? "" : "\n") +
+         conclusion_text(results);
 }
 
 std::string repetitions_text(const FaultShrinker::Tally& tally) {
@@ -244,11 +246,12 @@ std::string seeds_json(const SeedResults& results) {
     json.key("outage_longest_seconds").fixed(results.longest_outage.ns, 9);
   }
   json.key("without_faults").text(name_of(results.without_faults));
-  json.key("gave_up").number(results.gave_up);
+  json.key("gave_up").number(results.abandoned);
   json.key("interrupted").boolean(results.interrupted);
-  json.key("incomplete").text(results.incomplete.empty() ? results.unstruck : results.incomplete);
+  json.key("incomplete")
+      .text(results.incomplete.empty() ? results.no_fault_reason : results.incomplete);
   json.key("faults_struck").open_object();
-  for (const auto& [kind, count] : results.struck) json.key(kind).number(count);
+  for (const auto& [kind, count] : results.fault_counts) json.key(kind).number(count);
   json.close();
   write_text_list(json, "kinds_missing", results.totals.kinds_missing);
   json.key("failures").open_array();
@@ -282,7 +285,7 @@ planning::JUnitSuite seeds_junit(const SeedResults& results) {
                            .message = seed.rule() + ": " + seed.findings.front().what,
                            .details = mistake_lines(number, seed, seed.rule()),
                            .output = seed.output,
-                           .took = seed.took});
+                           .took = seed.elapsed});
   }
   for (const auto& [seed, outcome] : results.unjudged) {
     suite.cases.push_back({.name = planning::seed_name(seed),
@@ -290,9 +293,9 @@ planning::JUnitSuite seeds_junit(const SeedResults& results) {
                            .type = "no-verdict",
                            .message = outcome.error,
                            .output = outcome.output,
-                           .took = outcome.took});
+                           .took = outcome.elapsed});
   }
-  suite.add_error(results.incomplete.empty() ? results.unstruck : results.incomplete);
+  suite.add_error(results.incomplete.empty() ? results.no_fault_reason : results.incomplete);
   return suite;
 }
 

@@ -21,7 +21,7 @@ class SeedRunner {
       : plan_(plan),
         options_(plan.check.campaign),
         next_seed_(options_.first_seed),
-        plain_(plan.has_faults() && !plan.only_repeats ? Plain::Due : Plain::Unneeded) {}
+        baseline_(plan.has_faults() && !plan.only_repeats ? Baseline::Due : Baseline::Unneeded) {}
 
   SeedResults run(planning::Progress& progress, const planning::Warn& warn) {
     const auto tick = [&] {
@@ -31,31 +31,32 @@ class SeedRunner {
       progress.clear();
       warn("warning: " + what);
     };
-    const auto ran = run_trials(plan_.terms, {.next = [this] { return next(); },
-                                              .done = std::bind_front(&SeedRunner::done, this),
-                                              .tick = tick,
-                                              .warn = show_warning});
-    if (awaits_plain()) results_ = {};
+    const auto ran =
+        run_trials(plan_.trial_options, {.next = [this] { return next(); },
+                                         .done = std::bind_front(&SeedRunner::on_done, this),
+                                         .tick = tick,
+                                         .warn = show_warning});
+    if (awaits_baseline()) results_ = {};
     if (!plan_.has_faults()) results_.without_faults = result_of_all();
     results_.interrupted = !ran;
     if (!ran) results_.incomplete = ran.error().message;
     results_.totals.scenario = plan_.scenario().name;
     for (const std::string& kind : plan_.kinds()) {
       ++results_.totals.kinds_total;
-      if (!results_.struck.contains(kind)) results_.totals.kinds_missing.push_back(kind);
+      if (!results_.fault_counts.contains(kind)) results_.totals.kinds_missing.push_back(kind);
     }
-    if (results_.totals.seeds > 0 && results_.failed.empty() && results_.struck.empty())
-      results_.unstruck = why_unstruck();
+    if (results_.totals.seeds > 0 && results_.failed.empty() && results_.fault_counts.empty())
+      results_.no_fault_reason = no_fault_reason();
     return std::move(results_);
   }
 
  private:
   using WithoutFaults = SeedResults::WithoutFaults;
   // The state of the extra run without faults.
-  enum class Plain : std::uint8_t { Unneeded, Due, Running, Over };
+  enum class Baseline : std::uint8_t { Unneeded, Due, Running, Ended };
 
-  [[nodiscard]] bool awaits_plain() const {
-    return plain_ == Plain::Due || plain_ == Plain::Running;
+  [[nodiscard]] bool awaits_baseline() const {
+    return baseline_ == Baseline::Due || baseline_ == Baseline::Running;
   }
 
   [[nodiscard]] WithoutFaults result_of_all() const {
@@ -66,7 +67,7 @@ class SeedRunner {
 
   // Returns the message that explains why no fault occurred, or an empty string if no random faults
   // were requested.
-  [[nodiscard]] std::string why_unstruck() const {
+  [[nodiscard]] std::string no_fault_reason() const {
     if (plan_.allowed.external.empty() && plan_.allowed.cluster.empty()) return "";
     return "no fault struck in " + counted(results_.totals.seeds, "seed") +
            ": faults wait for calls and updates, and too few of those occurred within the "
@@ -74,10 +75,11 @@ class SeedRunner {
            "`duration` or lower --speed. For a check without faults, use --faults none";
   }
 
-  FrameworkTrial plain_trial() {
-    plain_ = Plain::Running;
+  FrameworkTrial baseline_trial() {
+    baseline_ = Baseline::Running;
     ++started_;
-    FrameworkTrial trial{.seed = options_.first_seed, .scenario = plan_.scenario(), .extra = true};
+    FrameworkTrial trial{
+        .seed = options_.first_seed, .scenario = plan_.scenario(), .is_baseline = true};
     trial.scenario.seed = trial.seed;
     // The scenario's goals may assume that its own faults occur, so the goals are dropped together
     // with the faults.
@@ -88,8 +90,8 @@ class SeedRunner {
   }
 
   std::optional<FrameworkTrial> next() {
-    if (plain_ == Plain::Due) return plain_trial();
-    if (enough_) return std::nullopt;
+    if (baseline_ == Baseline::Due) return baseline_trial();
+    if (has_enough_) return std::nullopt;
     const bool late = options_.lasts && since_.elapsed() >= *options_.lasts;
     if (next_seed_ > options_.last_seed || (late && next_seed_ > options_.first_seed))
       return std::nullopt;
@@ -107,29 +109,31 @@ class SeedRunner {
     return trial;
   }
 
-  bool done(std::uint64_t number, TrialOutcome outcome) {
+  bool on_done(std::uint64_t number, TrialOutcome outcome) {
     const auto running = running_.extract(number);
-    if (!running) return end_plain(std::move(outcome));
-    if (enough_) return true;
+    if (!running) return end_baseline(std::move(outcome));
+    if (has_enough_) return true;
     // The framework launched nothing. Start the run without faults after all, because only that run
     // shows whether the faults are the cause.
-    if (plain_ == Plain::Unneeded && plan_.has_faults() && outcome.idle && outcome.error.empty())
-      plain_ = Plain::Due;
-    TrialFaults struck = struck_in(running.mapped().faults, outcome);
-    enough_ = !note(running.mapped().seed, std::move(struck), std::move(outcome));
-    return !enough_ || awaits_plain();
+    if (baseline_ == Baseline::Unneeded && plan_.has_faults() && outcome.idle &&
+        outcome.error.empty())
+      baseline_ = Baseline::Due;
+    TrialFaults struck = injected_in(running.mapped().faults, outcome);
+    has_enough_ = !note(running.mapped().seed, std::move(struck), std::move(outcome));
+    return !has_enough_ || awaits_baseline();
   }
 
-  bool end_plain(TrialOutcome outcome) {
-    plain_ = Plain::Over;
+  bool end_baseline(TrialOutcome outcome) {
+    baseline_ = Baseline::Ended;
     if (outcome.error.empty() && std::ranges::all_of(outcome.findings, &Finding::warning)) {
       results_.without_faults = WithoutFaults::Passed;
-      return !enough_;
+      return !has_enough_;
     }
     results_ = {.faults_withheld = true};
     note(options_.first_seed, {}, std::move(outcome));
     results_.without_faults = result_of_all();
-    for (auto& [seed, failed] : results_.failed) failed.again = plan_.again_without_faults(seed);
+    for (auto& [seed, failed] : results_.failed)
+      failed.rerun_command = plan_.faultless_command(seed);
     return false;
   }
 
@@ -143,29 +147,30 @@ class SeedRunner {
     if (outcome.tasks == 0) ++results_.seeds_without_tasks;
     note_outage(outcome);
     for (const ExternalFault& fault : struck.all())
-      ++results_.struck[std::string(kind_name(fault))];
+      ++results_.fault_counts[std::string(kind_name(fault))];
     for (const Finding& finding : outcome.findings) {
       if (finding.warning) note_warning(seed, finding);
     }
     std::erase_if(outcome.findings, [](const Finding& one) { return one.warning; });
     if (outcome.findings.empty()) {
-      if (results_.passed.size() < planning::kJUnitPassesMax) results_.passed[seed] = outcome.took;
-      if (outcome.gave_up && results_.gave_up++ < kReportedSeedsMax)
-        results_.gave_up_seeds.insert(seed);
+      if (results_.passed.size() < planning::kJUnitPassesMax)
+        results_.passed[seed] = outcome.elapsed;
+      if (outcome.abandoned && results_.abandoned++ < kReportedSeedsMax)
+        results_.abandoned_seeds.insert(seed);
       return true;
     }
     results_.failed[seed] = {.findings = std::move(outcome.findings),
                              .faults = std::move(struck),
                              .output = std::move(outcome.output),
-                             .took = outcome.took,
-                             .again = plan_.again(seed),
-                             .gave_up = outcome.gave_up,
-                             .declined = std::move(outcome.declined)};
+                             .elapsed = outcome.elapsed,
+                             .rerun_command = plan_.rerun_command(seed),
+                             .abandoned = outcome.abandoned,
+                             .declined_offers = std::move(outcome.declined_offers)};
     return !options_.fail_fast;
   }
 
-  [[nodiscard]] TrialFaults struck_in(const std::vector<ExternalFault>& all,
-                                      const TrialOutcome& outcome) const {
+  [[nodiscard]] TrialFaults injected_in(const std::vector<ExternalFault>& all,
+                                        const TrialOutcome& outcome) const {
     TrialFaults faults{.timed = plan_.scenario().faults};
     // A trial waits at most twice the scenario's duration for its faults, so later faults did not
     // occur.
@@ -173,7 +178,7 @@ class SeedRunner {
     const Duration last = std::min(outcome.simulated, duration + duration);
     std::erase_if(faults.timed, [&](const FaultSpec& fault) { return fault.at > last; });
     // Keep the scenario's order, because it decides which of two simultaneous faults comes first.
-    for (const std::uint32_t index : std::set(outcome.struck.begin(), outcome.struck.end())) {
+    for (const std::uint32_t index : std::set(outcome.injected.begin(), outcome.injected.end())) {
       faults.external.push_back(all.at(index));
     }
     return faults;
@@ -183,7 +188,7 @@ class SeedRunner {
     // Seeds differ only in their faults. If this seed got no verdict before any fault or launch,
     // and no seed has a verdict yet, the other seeds would end in the same way.
     const bool hopeless =
-        outcome.struck.empty() && outcome.tasks == 0 && results_.totals.seeds == 0;
+        outcome.injected.empty() && outcome.tasks == 0 && results_.totals.seeds == 0;
     results_.unjudged[seed] = std::move(outcome);
     return !hopeless && !options_.fail_fast;
   }
@@ -214,7 +219,7 @@ class SeedRunner {
            (options_.lasts
                 ? ""
                 : ", " + with_separators(options_.last_seed + 1 - next_seed_) + " waiting") +
-           (awaits_plain() ? "; also a run without faults" : "");
+           (awaits_baseline() ? "; also a run without faults" : "");
   }
 
   struct Running {
@@ -225,8 +230,8 @@ class SeedRunner {
   const ExternalPlan& plan_;
   const planning::Campaign::Options& options_;
   std::uint64_t next_seed_;
-  Plain plain_;
-  bool enough_ = false;  // True if the results of further seeds are not needed.
+  Baseline baseline_;
+  bool has_enough_ = false;  // True if the results of further seeds are not needed.
   planning::Stopwatch since_;
   std::uint64_t started_ = 0;
   std::map<std::uint64_t, Running> running_;  // The seeds that are running, by trial number.
@@ -246,10 +251,10 @@ std::vector<ExternalFault> TrialFaults::all() const {
 
 std::vector<std::pair<std::string, std::vector<std::uint64_t>>> SeedResults::by_rule() const {
   std::map<std::string, std::set<std::tuple<bool, bool, std::size_t, std::uint64_t>>> ranked;
-  for (const auto& [seed, its] : failed) {
-    for (const Finding& finding : its.findings) {
-      ranked[finding.rule].emplace(finding.rule != its.rule(), its.shrunk_path.empty(),
-                                   its.faults.size(), seed);
+  for (const auto& [seed, failure] : failed) {
+    for (const Finding& finding : failure.findings) {
+      ranked[finding.rule].emplace(finding.rule != failure.rule(), failure.shrunk_path.empty(),
+                                   failure.faults.size(), seed);
     }
   }
   std::vector<std::pair<std::string, std::vector<std::uint64_t>>> rules;

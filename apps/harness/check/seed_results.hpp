@@ -34,10 +34,10 @@ struct FailedSeed {
   std::vector<Finding> findings;
   TrialFaults faults;  // The faults that actually occurred in the trial.
   std::string output;
-  Duration took;
-  std::string again;  // The command line that runs this seed again.
-  bool gave_up = false;
-  std::string declined;
+  Duration elapsed;
+  std::string rerun_command;  // The command line that runs this seed again.
+  bool abandoned = false;
+  std::string declined_offers;
 
   std::string shrunk_path;  // The path of the shrunk scenario, or empty if the seed was not shrunk.
   FaultShrinker::Tally repetitions;
@@ -67,7 +67,7 @@ struct SeedResults {
   Measure lowest_availability = Measure::absent(Measure::Unit::Fraction);
   Duration longest_outage;
   // The number of faults that occurred, by the name of their kind.
-  std::map<std::string, std::uint64_t> struck;
+  std::map<std::string, std::uint64_t> fault_counts;
   // The running time of each seed that passed. Only the first kJUnitPassesMax seeds are kept.
   std::map<std::uint64_t, Duration> passed;
   std::map<std::uint64_t, FailedSeed> failed;
@@ -77,13 +77,13 @@ struct SeedResults {
   std::string incomplete;
   // If random faults were requested but none occurred in any seed, a message that explains why and
   // what to change. Otherwise empty.
-  std::string unstruck;
+  std::string no_fault_reason;
   bool interrupted = false;
   // The number of seeds that passed although the framework gave up, for example by exiting with an
   // error.
-  std::uint64_t gave_up = 0;
+  std::uint64_t abandoned = 0;
   // The seeds that `gave_up` counts. Only the first 1,000 are kept.
-  std::set<std::uint64_t> gave_up_seeds;
+  std::set<std::uint64_t> abandoned_seeds;
   WithoutFaults without_faults = WithoutFaults::None;
   // True if the run without faults did not pass. That run is then the only result, and is listed
   // under the first seed.

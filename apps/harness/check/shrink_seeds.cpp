@@ -79,14 +79,15 @@ class SeedShrinking {
   }
 
   Result<void> run(planning::Progress& progress) {
-    TRY(plan_.portable);
+    TRY(plan_.portable_yaml);
     TRY(make_folder(plan_.check.out));
     const auto tick = [&] {
       if (progress.due()) progress.show_text(progress_line());
     };
-    auto ran = run_trials(plan_.terms, {.next = [this] { return next(); },
-                                        .done = std::bind_front(&SeedShrinking::done, this),
-                                        .tick = tick});
+    auto ran =
+        run_trials(plan_.trial_options, {.next = [this] { return next(); },
+                                         .done = std::bind_front(&SeedShrinking::on_done, this),
+                                         .tick = tick});
     results_.interrupted = !ran;
     TRY(readable_);
     for (const Search& search : searches_) TRY(keep(search));
@@ -98,7 +99,8 @@ class SeedShrinking {
     // The candidate seeds for one rule. The first seed is being shrunk.
     std::deque<std::uint64_t> seeds;
     FaultShrinker shrinker;
-    TrialOutcome shown;  // The outcome of a trial that failed with the best set of faults so far.
+    TrialOutcome
+        failed_outcome;  // The outcome of a trial that failed with the best set of faults so far.
   };
 
   [[nodiscard]] FaultShrinker shrinker_for(std::uint64_t seed) const {
@@ -114,7 +116,7 @@ class SeedShrinking {
   [[nodiscard]] std::string yaml_with(std::uint64_t seed,
                                       const FaultShrinker::Faults& numbers) const {
     const TrialFaults faults = chosen_faults(results_.failed.at(seed).faults, numbers);
-    YamlNode root = *plan_.portable;
+    YamlNode root = *plan_.portable_yaml;
     planning::set_seed(root, seed);
     replace_faults(root, faults.timed);
     if (!faults.external.empty() || root.find("external") != nullptr)
@@ -141,7 +143,7 @@ class SeedShrinking {
     return std::nullopt;
   }
 
-  bool done(std::uint64_t number, TrialOutcome outcome) {
+  bool on_done(std::uint64_t number, TrialOutcome outcome) {
     const auto [search, faults] = running_.at(number);
     running_.erase(number);
     const std::string& rule = results_.failed.at(search->seeds.front()).rule();
@@ -152,7 +154,7 @@ class SeedShrinking {
     } else {
       shrinker.note_unjudged(faults);
     }
-    if (failed && faults == shrinker.best()) search->shown = std::move(outcome);
+    if (failed && faults == shrinker.best()) search->failed_outcome = std::move(outcome);
     if (shrinker.done() && shrinker.tally().failures == 0 && search->seeds.size() > 1) {
       search->seeds.pop_front();
       shrinker = shrinker_for(search->seeds.front());
@@ -167,16 +169,16 @@ class SeedShrinking {
     const auto path = claim_yaml_file(stem(seed));
     TRY(path);
     FailedSeed shrunk = results_.failed.at(seed);
-    if (const auto* const finding = find_mistake(search.shown.findings, shrunk.rule())) {
+    if (const auto* const finding = find_mistake(search.failed_outcome.findings, shrunk.rule())) {
       shrunk.findings.front() = *finding;
-      shrunk.output = search.shown.output;
+      shrunk.output = search.failed_outcome.output;
     }
     shrunk.faults = chosen_faults(shrunk.faults, shrinker.best());
-    const std::string again = plan_.again(seed, *path);
+    const std::string again = plan_.rerun_command(seed, *path);
     // Suggest the shrunk file only if it has failed. It lacks the original faults that never
     // occurred, and a trial that waits for such faults runs longer, so the two can behave
     // differently.
-    if (shrinker.tally().failures > 0) shrunk.again = again;
+    if (shrinker.tally().failures > 0) shrunk.rerun_command = again;
     shrunk.shrunk_path = *path;
     shrunk.repetitions = shrinker.tally();
     shrunk.minimal = shrinker.minimal();

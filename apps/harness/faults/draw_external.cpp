@@ -41,8 +41,8 @@ class EpisodeDrawer {
 
  private:
   using On = FaultTrigger::On;
-  using What = ExternalFault::Kind;
-  using Of = FaultSpec::Kind;
+  using ExternalKind = ExternalFault::Kind;
+  using ClusterKind = FaultSpec::Kind;
   using Drawn = std::vector<ExternalFault>;
   using Episode = Drawn (EpisodeDrawer::*)();
 
@@ -57,9 +57,9 @@ class EpisodeDrawer {
   std::vector<Episode> allowed_episodes() {
     using D = EpisodeDrawer;
     std::vector<Episode> deck;
-    for (const Episode episode : {&D::any_of_cluster,
+    for (const Episode episode : {&D::any_cluster_fault,
                                   &D::lost_launch,
-                                  &D::return_while_away,
+                                  &D::reregister_while_away,
                                   &D::failover,
                                   &D::silence,
                                   &D::repeated_end,
@@ -80,13 +80,13 @@ class EpisodeDrawer {
                                   &D::launch_before_failover,
                                   &D::failover_in_partition,
                                   &D::kill,
-                                  &D::return_in_silence,
+                                  &D::reregister_in_silence,
                                   &D::failed_launch,
                                   &D::broken_stream,
                                   &D::long_partition,
                                   &D::repetition,
                                   &D::no_leader,
-                                  &D::any_of_cluster,
+                                  &D::any_cluster_fault,
                                   &D::lost_revive,
                                   &D::refused_launch}) {
       const Drawn sample = (this->*episode)();
@@ -103,8 +103,8 @@ class EpisodeDrawer {
     const auto has = [](const auto& all, auto kind) {
       return std::find(all.begin(), all.end(), kind) != all.end();
     };
-    return fault.kind == What::OfCluster ? has(allowed_.cluster, fault.cluster.kind)
-                                         : has(allowed_.external, fault.kind);
+    return fault.kind == ExternalKind::OfCluster ? has(allowed_.cluster, fault.cluster.kind)
+                                                 : has(allowed_.external, fault.kind);
   }
 
   std::uint64_t below(std::uint64_t bound) {
@@ -124,12 +124,12 @@ class EpisodeDrawer {
     return rounded(choices_.between(most / 4, most, kSite, episode_, ordinal_++));
   }
   // Returns the maximum length of a short fault, which is below any sensible failover timeout.
-  [[nodiscard]] Duration while_max() const { return std::min(duration_ / 8, seconds(30)); }
-  Duration a_while() { return up_to(while_max()); }
-  Duration beyond_pings() {
+  [[nodiscard]] Duration short_span_max() const { return std::min(duration_ / 8, seconds(30)); }
+  Duration short_span() { return up_to(short_span_max()); }
+  Duration beyond_ping_timeout() {
     const PolicySpec& policy = scenario_.policy;
     const Duration noticed = policy.agent_ping_timeout * (policy.max_agent_ping_timeouts + 1);
-    return rounded(std::min(noticed + a_while(), duration_ / 4 * 3));
+    return rounded(std::min(noticed + short_span(), duration_ / 4 * 3));
   }
 
   // Returns a trigger on the Nth occurrence of one of `triggers`. N is small in the first episode,
@@ -142,7 +142,7 @@ class EpisodeDrawer {
     const std::uint64_t first = on == On::Subscribe ? 2 : 1;
     return {.on = on, .number = static_cast<std::uint32_t>(first + below(most)), .delay = {}};
   }
-  FaultTrigger while_it_runs() { return later(at({On::Update}), a_while()); }
+  FaultTrigger while_it_runs() { return later(at({On::Update}), short_span()); }
   FaultTrigger at_any_moment() {
     if (below(4) == 0) return while_it_runs();
     return at({On::Accept, On::Accept, On::Update, On::Acknowledge, On::Offers});
@@ -151,41 +151,46 @@ class EpisodeDrawer {
     trigger.delay = trigger.delay + span;
     return trigger;
   }
-  std::optional<Duration> at_times_a_while() {
-    return below(3) == 0 ? std::optional(a_while()) : std::nullopt;
+  std::optional<Duration> maybe_short_span() {
+    return below(3) == 0 ? std::optional(short_span()) : std::nullopt;
   }
 
-  static ExternalFault of_agent(Of kind, FaultTrigger trigger, std::optional<Duration> heal = {}) {
+  static ExternalFault agent_fault(ClusterKind kind, FaultTrigger trigger,
+                                   std::optional<Duration> heal = {}) {
     return {.trigger = trigger,
             .heal = heal,
             .cluster = {.kind = kind, .size = fault_kind(kind).size_max},
             .targets_framework_agent = true};
   }
 
-  Drawn lost_launch() { return {{What::LoseCall, at({On::Accept})}}; }
+  Drawn lost_launch() { return {{ExternalKind::LoseCall, at({On::Accept})}}; }
   Drawn lost_call() {
-    if (episode_ == 0) return {{What::LoseCall, at({On::Acknowledge})}};
-    return {{What::LoseCall, at({On::Acknowledge, On::Decline, On::Kill, On::Reconcile, On::Revive,
-                                 On::Suppress})}};
+    if (episode_ == 0) return {{ExternalKind::LoseCall, at({On::Acknowledge})}};
+    return {{ExternalKind::LoseCall, at({On::Acknowledge, On::Decline, On::Kill, On::Reconcile,
+                                         On::Revive, On::Suppress})}};
   }
   Drawn lost_answer() {
-    if (episode_ == 0) return {{What::LoseAnswer, at({On::Accept})}};
-    return {{What::LoseAnswer,
+    if (episode_ == 0) return {{ExternalKind::LoseAnswer, at({On::Accept})}};
+    return {{ExternalKind::LoseAnswer,
              at({On::Accept, On::Acknowledge, On::Kill, On::Reconcile, On::Subscribe})}};
   }
-  Drawn broken_stream() { return {{What::BreakStream, at_any_moment(), at_times_a_while()}}; }
-  Drawn silence() { return {{What::SilenceStream, at_any_moment()}}; }
-  Drawn repetition() { return {{What::RepeatUpdate, at({On::Update}), at_times_a_while()}}; }
-  Drawn rescind() { return {{What::RescindOffer, at({On::Accept})}}; }
-  Drawn refused_launch() { return {{What::RefuseLaunch, at({On::Accept})}}; }
-  Drawn kill() { return {{What::KillFramework, at_any_moment(), at_times_a_while()}}; }
+  Drawn broken_stream() {
+    return {{ExternalKind::BreakStream, at_any_moment(), maybe_short_span()}};
+  }
+  Drawn silence() { return {{ExternalKind::SilenceStream, at_any_moment()}}; }
+  Drawn repetition() {
+    return {{ExternalKind::RepeatUpdate, at({On::Update}), maybe_short_span()}};
+  }
+  Drawn rescind() { return {{ExternalKind::RescindOffer, at({On::Accept})}}; }
+  Drawn refused_launch() { return {{ExternalKind::RefuseLaunch, at({On::Accept})}}; }
+  Drawn kill() { return {{ExternalKind::KillFramework, at_any_moment(), maybe_short_span()}}; }
   // The leader changes before the master receives the launch, while the launch travels to the
   // agent, or while the task starts.
   Drawn failover() {
     const FaultTrigger trigger = at({On::Accept, On::Accept, On::Update});
     const Duration delay =
-        one_of({Duration{}, Duration{}, milliseconds(1), rounded(a_while() / 20)});
-    return {{What::NewLeader, later(trigger, delay)}};
+        one_of({Duration{}, Duration{}, milliseconds(1), rounded(short_span() / 20)});
+    return {{ExternalKind::NewLeader, later(trigger, delay)}};
   }
 
   // All masters are down for long enough that several attempts to subscribe fail. This cannot
@@ -193,88 +198,98 @@ class EpisodeDrawer {
   Drawn no_leader() {
     return {{.trigger = at_any_moment(),
              .heal = rounded(duration_ / 2),
-             .cluster = {.kind = Of::Crash, .master = FaultSpec::kAllMasters}}};
+             .cluster = {.kind = ClusterKind::Crash, .master = FaultSpec::kAllMasters}}};
   }
-  Drawn redirect() { return {{What::Redirect, at_any_moment()}}; }
-  Drawn failure() { return {of_agent(Of::KillTasks, while_it_runs())}; }
+  Drawn redirect() { return {{ExternalKind::Redirect, at_any_moment()}}; }
+  Drawn failure() { return {agent_fault(ClusterKind::KillTasks, while_it_runs())}; }
   // A task fails late in the run, when the framework has probably suppressed its offers, and the
   // next REVIVE call is lost.
   Drawn lost_revive() {
     const FaultTrigger trigger = later(at({On::Update}), rounded(duration_ / 4 * 3));
-    return {of_agent(Of::KillTasks, trigger), {What::LoseCall, {.on = On::Revive}}};
+    return {agent_fault(ClusterKind::KillTasks, trigger),
+            {ExternalKind::LoseCall, {.on = On::Revive}}};
   }
-  Drawn failed_launch() { return {of_agent(Of::FailLaunches, at({On::Accept}), a_while())}; }
-  Drawn maintenance(Of kind) {
+  Drawn failed_launch() {
+    return {agent_fault(ClusterKind::FailLaunches, at({On::Accept}), short_span())};
+  }
+  Drawn maintenance(ClusterKind kind) {
     const FaultTrigger trigger = while_it_runs();
-    return {of_agent(kind, trigger, rounded(while_max()))};
+    return {agent_fault(kind, trigger, rounded(short_span_max()))};
   }
   // Maintenance is scheduled for an agent, and then a task on it fails, so that the framework gets
   // an offer that includes the agent's unavailability.
   Drawn announced_maintenance() {
     const FaultTrigger trigger = while_it_runs();
-    return {of_agent(Of::Maintain, trigger, rounded(duration_ / 2)),
-            of_agent(Of::KillTasks, later(trigger, a_while()))};
+    return {agent_fault(ClusterKind::Maintain, trigger, rounded(duration_ / 2)),
+            agent_fault(ClusterKind::KillTasks, later(trigger, short_span()))};
   }
-  Drawn drain() { return maintenance(Of::Drain); }
-  Drawn machine_down() { return maintenance(Of::TakeDown); }
+  Drawn drain() { return maintenance(ClusterKind::Drain); }
+  Drawn machine_down() { return maintenance(ClusterKind::TakeDown); }
 
   Drawn long_partition() {
     const FaultTrigger trigger = while_it_runs();
-    return {of_agent(Of::CutOff, trigger, beyond_pings())};
+    return {agent_fault(ClusterKind::CutOff, trigger, beyond_ping_timeout())};
   }
   Drawn lost_machine() {
     const FaultTrigger trigger = at_any_moment();
-    return {of_agent(Of::Lose, trigger, beyond_pings())};
+    return {agent_fault(ClusterKind::Lose, trigger, beyond_ping_timeout())};
   }
   Drawn failover_in_partition() {
     const ExternalFault cut = long_partition().front();
-    return {cut, {What::NewLeader, later(cut.trigger, up_to(cut.heal.value_or(duration_)))}};
+    return {cut,
+            {ExternalKind::NewLeader, later(cut.trigger, up_to(cut.heal.value_or(duration_)))}};
   }
   // A KILL call is lost. A long partition comes first, because most frameworks call KILL only for a
   // task that returns after they have replaced it.
-  Drawn lost_kill() { return {long_partition().front(), {What::LoseCall, {.on = On::Kill}}}; }
+  Drawn lost_kill() {
+    return {long_partition().front(), {ExternalKind::LoseCall, {.on = On::Kill}}};
+  }
   // A launch is lost, its agent is cut off, and then the leader changes. The new leader knows
   // nothing about the launch, and does not answer RECONCILE for the task while it waits for the
   // agent.
   Drawn launch_before_failover() {
     const FaultTrigger launch = at({On::Accept});
-    return {{What::LoseCall, launch},
-            of_agent(Of::CutOff, launch, rounded(duration_ / 4 * 3)),
-            {What::NewLeader, later(launch, a_while())}};
+    return {{ExternalKind::LoseCall, launch},
+            agent_fault(ClusterKind::CutOff, launch, rounded(duration_ / 4 * 3)),
+            {ExternalKind::NewLeader, later(launch, short_span())}};
   }
   // An unreachable agent reregisters during a fault of the given kind on the stream. The framework
   // misses the update, because the master reports only once that a lost task is running again.
-  Drawn return_during(What kind, std::optional<Duration> heal) {
-    const Duration away = beyond_pings();
+  Drawn reregister_during(ExternalKind kind, std::optional<Duration> heal) {
+    const Duration away = beyond_ping_timeout();
     // The partition begins late. Otherwise the agent would resend an update that is still
     // unacknowledged, and the framework would learn the task's state from that update.
-    const Duration delay = rounded(std::min(duration_ / 3, duration_ - away - while_max()));
+    const Duration delay = rounded(std::min(duration_ / 3, duration_ - away - short_span_max()));
     const FaultTrigger cut = later(at({On::Update}), delay);
-    return {of_agent(Of::CutOff, cut, away), {kind, later(cut, away), heal}};
+    return {agent_fault(ClusterKind::CutOff, cut, away), {kind, later(cut, away), heal}};
   }
-  Drawn return_while_away() { return return_during(What::BreakStream, rounded(while_max())); }
-  Drawn return_in_silence() { return return_during(What::SilenceStream, std::nullopt); }
-  Drawn during(What kind, Of end) {
+  Drawn reregister_while_away() {
+    return reregister_during(ExternalKind::BreakStream, rounded(short_span_max()));
+  }
+  Drawn reregister_in_silence() {
+    return reregister_during(ExternalKind::SilenceStream, std::nullopt);
+  }
+  Drawn during(ExternalKind kind, ClusterKind end) {
     const FaultTrigger trigger = while_it_runs();
-    return {{kind, trigger, a_while()}, of_agent(end, trigger)};
+    return {{kind, trigger, short_span()}, agent_fault(end, trigger)};
   }
-  Drawn repeated_end() { return during(What::RepeatUpdate, Of::KillTasks); }
-  Drawn failure_while_away() { return during(What::BreakStream, Of::KillTasks); }
-  Drawn reboot_while_away() { return during(What::BreakStream, Of::Reboot); }
+  Drawn repeated_end() { return during(ExternalKind::RepeatUpdate, ClusterKind::KillTasks); }
+  Drawn failure_while_away() { return during(ExternalKind::BreakStream, ClusterKind::KillTasks); }
+  Drawn reboot_while_away() { return during(ExternalKind::BreakStream, ClusterKind::Reboot); }
 
-  Drawn any_of_cluster() {
+  Drawn any_cluster_fault() {
     const std::vector<FaultSpec> all =
         draw_faults(scenario_, allowed_.cluster, {}, duration_, below(UINT32_MAX));
     if (all.empty()) return {};
     FaultSpec spec = all[below(all.size())];
     const FaultKind& kind = fault_kind(spec.kind);
-    ExternalFault fault = of_agent(spec.kind, at_any_moment());
-    if (std::exchange(spec.heal, std::nullopt)) fault.heal = a_while();
-    // A framework has only a few tasks, so a fault keeps the maximum size that of_agent() gave it,
-    // which makes a hit likely. But a size that is a delay must be short enough to end within the
-    // trial.
+    ExternalFault fault = agent_fault(spec.kind, at_any_moment());
+    if (std::exchange(spec.heal, std::nullopt)) fault.heal = short_span();
+    // A framework has only a few tasks, so a fault keeps the maximum size that agent_fault() gave
+    // it, which makes a hit likely. But a size that is a delay must be short enough to end within
+    // the trial.
     if (kind.unit == FaultKind::Unit::Time) {
-      fault.cluster.size = std::clamp(a_while().ns, kind.size_min, kind.size_max);
+      fault.cluster.size = std::clamp(short_span().ns, kind.size_min, kind.size_max);
     }
     if (kind.hits(FaultKind::Agents)) return {fault};
     spec.at = {};

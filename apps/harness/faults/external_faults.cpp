@@ -16,20 +16,20 @@ class ExternalFaults::Parts {
  public:
   Parts(LiveWorld& world, FrameworkObserver* framework_observer)
       : world_(world),
-        framework_observer_(framework_observer == nullptr ? nobody_ : *framework_observer),
-        book_(world, {.armed = [this] { strike_armed(); },
-                      .healed = [this](const Entry& entry) { healed(entry); }}),
+        framework_observer_(framework_observer == nullptr ? null_observer_ : *framework_observer),
+        book_(world, {.armed = [this] { inject_armed(); },
+                      .healed = [this](const Entry& entry) { on_healed(entry); }}),
         connections_({.world = world,
                       .framework_observer = framework_observer_,
                       .book = book_,
-                      .calling = [this](FaultTrigger::On on) { begin_at(on); },
-                      .counted = [this] { strike_armed(); }}) {
+                      .before_call = [this](FaultTrigger::On on) { begin_at(on); },
+                      .after_count = [this] { inject_armed(); }}) {
     for (const ExternalFault& fault : world.scenario().external.faults) book_.add(fault);
   }
 
  private:
   friend class ExternalFaults;
-  using Entry = FaultBook::Entry;
+  using Entry = FaultTracker::Entry;
   using What = ExternalFault::Kind;
 
   static constexpr Duration kLeaderPoll = seconds(1);
@@ -45,29 +45,29 @@ class ExternalFaults::Parts {
     if (book_.is_open()) return;
     book_.open();
     world_.begin();
-    start_times();
+    start_time_triggers();
   }
 
-  void start_times() {
+  void start_time_triggers() {
     book_.count(FaultTrigger::On::Time, {});
-    strike_armed();
+    inject_armed();
   }
 
-  void strike_armed() {
+  void inject_armed() {
     for (auto& [number, entry] : book_.entries()) {
-      if (entry.stage == Stage::Armed) try_to_strike(entry);
+      if (entry.stage == Stage::Armed) try_to_inject(entry);
     }
   }
 
-  void try_to_strike(Entry& entry) {
+  void try_to_inject(Entry& entry) {
     switch (entry.fault.kind) {
       case What::OfCluster:
         return inject(entry, entry.fault.cluster);
       case What::BreakStream:
-        if (connections_.break_streams()) book_.strike(entry, false);
+        if (connections_.break_streams()) book_.mark_injected(entry, false);
         return;
       case What::SilenceStream:
-        if (connections_.silence_streams(entry)) book_.strike(entry, true);
+        if (connections_.silence_streams(entry)) book_.mark_injected(entry, true);
         return;
       case What::NewLeader:
         return replace_leader(entry);
@@ -91,7 +91,7 @@ class ExternalFaults::Parts {
     if (std::exchange(awaits_leader_, true)) return false;
     world_.after(kLeaderPoll, [this] {
       awaits_leader_ = false;
-      strike_armed();
+      inject_armed();
     });
     return false;
   }
@@ -104,15 +104,15 @@ class ExternalFaults::Parts {
     }
     spec.at = {};
     spec.heal = entry.fault.heal;
-    injected_ = world_.inject(spec);
-    if (injected_)
-      return book_.strike(entry, fault_kind(spec.kind).heals != FaultKind::Heals::AtOnce);
-    leave_out(entry);
+    last_injection_ = world_.inject(spec);
+    if (last_injection_)
+      return book_.mark_injected(entry, fault_kind(spec.kind).heals != FaultKind::Heals::AtOnce);
+    drop(entry);
   }
 
-  void leave_out(Entry& entry) {
+  void drop(Entry& entry) {
     entry.stage = Stage::Dropped;
-    framework_observer_.happened("a fault is left out: " + injected_.error().message, {});
+    framework_observer_.on_fault("a fault is left out: " + last_injection_.error().message, {});
   }
 
   void replace_leader(Entry& entry) {
@@ -120,9 +120,9 @@ class ExternalFaults::Parts {
       return inject(entry, {.kind = FaultSpec::Kind::Crash, .master = FaultSpec::kLeader});
     }
     if (!has_leader()) return;
-    framework_observer_.happened("the master fails over", {});
+    framework_observer_.on_fault("the master fails over", {});
     world_.replace_leader();
-    book_.strike(entry, false);
+    book_.mark_injected(entry, false);
   }
 
   // Moves the leader to another port, so that the old port answers with a redirect. The leader is
@@ -131,15 +131,15 @@ class ExternalFaults::Parts {
   void redirect(Entry& entry) {
     if (!hooks_.move_leader || connections_.has_v0_driver()) return replace_leader(entry);
     if (!has_leader()) return;
-    injected_ = move_leader();
-    if (!injected_) return leave_out(entry);
+    last_injection_ = move_leader();
+    if (!last_injection_) return drop(entry);
     if (entry.fault.heal) moves_to_undo_.insert(entry.number);
-    book_.strike(entry, false);
+    book_.mark_injected(entry, false);
   }
 
   Result<void> move_leader() {
     TRY(hooks_.move_leader());
-    framework_observer_.happened("the leader moves to another port", {});
+    framework_observer_.on_fault("the leader moves to another port", {});
     world_.replace_leader();
     return {};
   }
@@ -147,26 +147,27 @@ class ExternalFaults::Parts {
   void kill(Entry& entry) {
     if (!hooks_.kill || book_.is_active(What::KillFramework)) return;
     world_.after({}, [this] { hooks_.kill(); });
-    book_.strike(entry, true);
+    book_.mark_injected(entry, true);
     if (!entry.fault.heal) world_.after({}, [this, number = entry.number] { book_.heal(number); });
   }
 
-  void healed(const Entry& entry) {
+  void on_healed(const Entry& entry) {
     if (entry.fault.kind == What::SilenceStream) connections_.end_silence(entry);
     if (entry.fault.kind == What::BreakStream)
-      framework_observer_.happened("the framework can subscribe again", {});
+      framework_observer_.on_fault("the framework can subscribe again", {});
     if (entry.fault.kind == What::KillFramework) world_.after({}, [this] { hooks_.restart(); });
     // Moving the leader back cannot fail, because the first move has opened both ports.
     if (moves_to_undo_.erase(entry.number) > 0) CHECK(move_leader().has_value());
   }
 
   LiveWorld& world_;
-  FrameworkObserver nobody_;
+  FrameworkObserver null_observer_;
   FrameworkObserver& framework_observer_;
   Hooks hooks_;
-  FaultBook book_;
+  FaultTracker book_;
   FaultyConnections connections_;
-  Result<void> injected_;  // The result of the latest attempt to inject a fault into the world.
+  Result<void>
+      last_injection_;  // The result of the latest attempt to inject a fault into the world.
   // The numbers of the redirect faults that have a duration, and so move the leader back when they
   // heal.
   std::set<std::uint64_t> moves_to_undo_;
@@ -194,24 +195,24 @@ Result<void> ExternalFaults::add(const ExternalFault& fault) {
                   " faults are pending or active, which is the limit; see `meseta fault heal`");
   }
   parts_->book_.add(fault);
-  parts_->injected_ = {};
-  if (parts_->book_.is_open()) parts_->start_times();
-  return parts_->injected_;
+  parts_->last_injection_ = {};
+  if (parts_->book_.is_open()) parts_->start_time_triggers();
+  return parts_->last_injection_;
 }
 
 void ExternalFaults::heal() {
   parts_->book_.heal_all();
-  parts_->connections_.lose_no_more_answers();
+  parts_->connections_.stop_dropping_answers();
   parts_->world_.heal_all();
 }
 
 void ExternalFaults::end_streams() { parts_->connections_.end_streams(); }
 
-std::vector<std::uint32_t> ExternalFaults::struck() const {
+std::vector<std::uint32_t> ExternalFaults::injected() const {
   std::vector<std::uint32_t> places;
   for (const auto& [number, entry] : parts_->book_.entries()) {
     if (number >= parts_->world_.scenario().external.faults.size()) break;
-    if (entry.stage == Stage::Active || entry.stage == Stage::Over) {
+    if (entry.stage == Stage::Active || entry.stage == Stage::Ended) {
       places.push_back(static_cast<std::uint32_t>(number));
     }
   }
@@ -227,7 +228,7 @@ std::uint32_t ExternalFaults::waiting() const {
 }
 
 std::uint32_t ExternalFaults::pending() const {
-  std::uint32_t count = parts_->connections_.unnoticed();
+  std::uint32_t count = parts_->connections_.unnoticed_silences();
   for (const auto& [number, entry] : parts_->book_.entries()) {
     if (entry.stage == Stage::Due || (entry.stage == Stage::Active && entry.fault.heal)) ++count;
   }

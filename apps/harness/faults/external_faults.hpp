@@ -43,7 +43,7 @@ class ExternalFaults {
     // Makes the next leader listen on a different port. Not set if each master has its own port.
     std::function<Result<void>()> move_leader;
   };
-  enum class Stage : std::uint8_t { Waiting, Due, Armed, Active, Over, Dropped };
+  enum class Stage : std::uint8_t { Waiting, Due, Armed, Active, Ended, Dropped };
   struct Listed {
     ExternalFault fault;
     Stage stage = Stage::Waiting;
@@ -75,7 +75,7 @@ class ExternalFaults {
   void end_streams();
 
   // Returns the faults that have occurred, as ascending indexes into ExternalSpec::faults.
-  [[nodiscard]] std::vector<std::uint32_t> struck() const;
+  [[nodiscard]] std::vector<std::uint32_t> injected() const;
   // Returns the number of faults that are waiting for the framework to do something, which are in
   // the stages Waiting and Armed.
   [[nodiscard]] std::uint32_t waiting() const;

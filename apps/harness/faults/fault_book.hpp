@@ -1,5 +1,5 @@
-// FaultBook tracks the stage of each fault for ExternalFaults, and decides when a fault must occur
-// or heal. It does not know what the faults do.
+// FaultTracker tracks the stage of each fault for ExternalFaults, and decides when a fault must
+// occur or heal. It does not know what the faults do.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 
 namespace meseta::harness {
 
-class FaultBook {
+class FaultTracker {
  public:
   using Stage = ExternalFaults::Stage;
   struct Entry {
@@ -30,7 +30,7 @@ class FaultBook {
     std::function<void(const Entry&)> healed;
   };
 
-  FaultBook(LiveWorld& world, Hooks hooks) : world_(world), hooks_(std::move(hooks)) {}
+  FaultTracker(LiveWorld& world, Hooks hooks) : world_(world), hooks_(std::move(hooks)) {}
 
   void add(const ExternalFault& fault);
   // If the book is full, removes the oldest fault that has ended. Returns false if the book is
@@ -46,7 +46,7 @@ class FaultBook {
   void count(FaultTrigger::On on, const std::string& agent);
   // Records that the fault has occurred, and schedules its healing if it has a duration. A fault
   // without a duration ends immediately, unless `lasting` is true.
-  void strike(Entry& entry, bool lasting);
+  void mark_injected(Entry& entry, bool lasting);
   // Returns true if a fault of this kind applies to the message that was just counted, and records
   // that this fault has occurred.
   [[nodiscard]] bool hits(ExternalFault::Kind kind, FaultTrigger::On on);

@@ -49,46 +49,47 @@ std::optional<FaultTrigger::On> trigger_of(const Body& message) {
 }  // namespace
 
 bool FaultyConnections::reachable() const {
-  return !with_.book.is_active(ExternalFault::Kind::BreakStream);
+  return !options_.book.is_active(ExternalFault::Kind::BreakStream);
 }
 
 void FaultyConnections::on_opened(Session& session, bool v0) {
-  Line& line = lines_[session.session()];
+  Link& line = links_[session.session()];
   has_v0_driver_ = has_v0_driver_ || v0;
   line.session = &session;
-  line.term = with_.world.leader().term;
+  line.term = options_.world.leader().term;
   line.shown = {.number = ++opened_, .framework = {}, .v0 = v0};
 }
 
 void FaultyConnections::on_ended(SessionId session) {
-  const auto gone = lines_.extract(session);
+  const auto gone = links_.extract(session);
   if (!gone) return;
-  Line& line = gone.mapped();
-  line.shown.cut = line.flow == Flow::Silent || line.flow == Flow::Ending ||
-                   with_.world.leader().term != line.term || with_.world.leader().paused;
-  with_.framework_observer.disconnected(line.shown);
+  Link& line = gone.mapped();
+  line.shown.was_cut_off = line.flow == Flow::Silent || line.flow == Flow::Ending ||
+                           options_.world.leader().term != line.term ||
+                           options_.world.leader().paused;
+  options_.framework_observer.on_disconnect(line.shown);
   const auto shares_fault = [&](const auto& other) {
     return other.second.flow == Flow::Silent && other.second.silenced_by == line.silenced_by;
   };
-  if (line.flow == Flow::Silent && std::none_of(lines_.begin(), lines_.end(), shares_fault)) {
-    with_.book.heal(line.silenced_by);
+  if (line.flow == Flow::Silent && std::none_of(links_.begin(), links_.end(), shares_fault)) {
+    options_.book.heal(line.silenced_by);
   }
 }
 
 void FaultyConnections::on_refused(unsigned status, std::string_view why) {
-  with_.framework_observer.refused(status, why);
+  options_.framework_observer.on_refusal(status, why);
 }
 
 // Reports a call that reached no session to the observer. For a v0 driver, the call counts as lost,
 // because the driver never learns that it failed.
-void FaultyConnections::missed(api::SchedulerCall call, bool v0) {
+void FaultyConnections::report_missed_call(api::SchedulerCall call, bool v0) {
   if (!v0 && !std::holds_alternative<Accept>(call.content)) return;
   std::visit(
       [&]<class Content>(Content& content) {
         if constexpr (!std::is_same_v<Content, api::NoEffect>) {
-          with_.framework_observer.called(
+          options_.framework_observer.on_call(
               {.framework = call.framework, .v0 = v0},
-              with_.world.loop().dispatcher().bodies().make(std::move(content)),
+              options_.world.loop().dispatcher().bodies().make(std::move(content)),
               v0 ? FrameworkObserver::Fate::Lost : FrameworkObserver::Fate::Refused);
         }
       },
@@ -96,7 +97,7 @@ void FaultyConnections::missed(api::SchedulerCall call, bool v0) {
 }
 
 bool FaultyConnections::sends_heartbeats(SessionId session) const {
-  return lines_.at(session).flow == Flow::Open && !with_.world.leader().paused;
+  return links_.at(session).flow == Flow::Open && !options_.world.leader().paused;
 }
 
 void FaultyConnections::note_agent(const Session& session, AgentId agent) {
@@ -106,28 +107,28 @@ void FaultyConnections::note_agent(const Session& session, AgentId agent) {
 }
 
 CallOutcome FaultyConnections::on_call(Session& session, const Body& call) {
-  Line& line = lines_.at(session.session());
+  Link& line = links_.at(session.session());
   const auto on = trigger_of(call);
   const bool accepts = on == FaultTrigger::On::Accept;
-  if (on) with_.calling(*on);
+  if (on) options_.before_call(*on);
   if (accepts) {
     for_each_task(call.as<Accept>().operations, [&](const Ref<TaskInfo>& task) {
       if (task) note_agent(session, task->agent);
     });
   }
-  if (on) with_.book.count(*on, latest_agent_);
-  const bool lost = on && with_.book.hits(ExternalFault::Kind::LoseCall, *on);
-  with_.framework_observer.called(
+  if (on) options_.book.count(*on, latest_agent_);
+  const bool lost = on && options_.book.hits(ExternalFault::Kind::LoseCall, *on);
+  options_.framework_observer.on_call(
       line.shown, call, lost ? FrameworkObserver::Fate::Lost : FrameworkObserver::Fate::Arrives);
   if (!on) return CallOutcome::Arrives;
   const bool is_refused = accepts && !lost && refuse_launch(session, call.as<Accept>());
   const CallOutcome fate = lost || is_refused ? CallOutcome::Lost : fate_of(line, *on);
   if (accepts && fate != CallOutcome::Lost) rescind(session, call.as<Accept>());
-  with_.counted();
+  options_.after_count();
   return fate;
 }
 
-CallOutcome FaultyConnections::fate_of(Line& line, FaultTrigger::On on) {
+CallOutcome FaultyConnections::fate_of(Link& line, FaultTrigger::On on) {
   using On = FaultTrigger::On;
   const bool asks = on == On::Reconcile || on == On::Kill;
   if (asks && line.to_lose == Answer::Reconciliation) line.to_lose = Answer::None;
@@ -141,8 +142,8 @@ CallOutcome FaultyConnections::fate_of(Line& line, FaultTrigger::On on) {
     if (on != On::Accept && on != On::Kill) return CallOutcome::Arrives;
     event = Answer::NextUpdate;
   }
-  if (!with_.book.hits(ExternalFault::Kind::LoseAnswer, on)) return CallOutcome::Arrives;
-  with_.framework_observer.happened(
+  if (!options_.book.hits(ExternalFault::Kind::LoseAnswer, on)) return CallOutcome::Arrives;
+  options_.framework_observer.on_fault(
       "the answer to its " + std::string(trigger_name(on)) + " is lost", {});
   if (event == Answer::None) return CallOutcome::Unanswered;
   line.to_lose = event;
@@ -153,11 +154,11 @@ CallOutcome FaultyConnections::fate_of(Line& line, FaultTrigger::On on) {
 // the ACCEPT, so the master rejects the call in the normal way.
 void FaultyConnections::rescind(Session& session, const Accept& call) {
   if (!holds_offers(session, call)) return;
-  if (!with_.book.hits(ExternalFault::Kind::RescindOffer, FaultTrigger::On::Accept)) return;
-  with_.framework_observer.happened("the offer is rescinded before the ACCEPT arrives",
-                                    latest_agent_);
+  if (!options_.book.hits(ExternalFault::Kind::RescindOffer, FaultTrigger::On::Accept)) return;
+  options_.framework_observer.on_fault("the offer is rescinded before the ACCEPT arrives",
+                                       latest_agent_);
   session.deliver(Decline{call.offers, Duration{}});
-  session.send(with_.world.loop().dispatcher().bodies().make(Rescind{call.offers}));
+  session.send(options_.world.loop().dispatcher().bodies().make(Rescind{call.offers}));
 }
 
 // The master never sees a refused ACCEPT, and only gets the offers back. So the fault is not
@@ -168,16 +169,17 @@ bool FaultyConnections::refuse_launch(Session& session, const Accept& call) {
   };
   if (!std::ranges::all_of(call.operations, is_launch) || !holds_offers(session, call))
     return false;
-  if (!with_.book.hits(ExternalFault::Kind::RefuseLaunch, FaultTrigger::On::Accept)) return false;
-  with_.framework_observer.happened("the master refuses a launch", latest_agent_);
+  if (!options_.book.hits(ExternalFault::Kind::RefuseLaunch, FaultTrigger::On::Accept))
+    return false;
+  options_.framework_observer.on_fault("the master refuses a launch", latest_agent_);
   session.deliver(Decline{call.offers, call.refuse});
   for_each_task(call.operations, [&](const Ref<TaskInfo>& task) {
     if (!task) return;
-    session.send(with_.world.loop().dispatcher().bodies().make(
+    session.send(options_.world.loop().dispatcher().bodies().make(
         UpdateForward{{.framework = session.framework(),
                        .agent = task->agent,
                        .task = task->name,
-                       .timestamp = with_.world.now(),
+                       .timestamp = options_.world.now(),
                        .state = TaskState::Error,
                        .latest_state = TaskState::Error,
                        .reason = StatusReason::TaskUnauthorized,
@@ -186,7 +188,7 @@ bool FaultyConnections::refuse_launch(Session& session, const Accept& call) {
   return true;
 }
 
-bool FaultyConnections::loses(Line& line, const Body& event) {
+bool FaultyConnections::should_drop(Link& line, const Body& event) {
   if (line.flow == Flow::Silent || line.flow == Flow::Ending) return true;
   switch (line.to_lose) {
     case Answer::None:
@@ -208,101 +210,103 @@ bool FaultyConnections::loses(Line& line, const Body& event) {
 }
 
 std::uint32_t FaultyConnections::on_event(Session& session, const Body& event) {
-  Line& line = lines_.at(session.session());
+  Link& line = links_.at(session.session());
   line.shown.framework = session.framework();
   const auto on = trigger_of(event);
   // A driver ignores offers and updates until it knows that it is registered, so they count as
   // lost.
-  if (loses(line, event) || (on && line.flow == Flow::Opening)) {
-    with_.framework_observer.told(line.shown, event, FrameworkObserver::Fate::Lost);
+  if (should_drop(line, event) || (on && line.flow == Flow::Opening)) {
+    options_.framework_observer.on_event(line.shown, event, FrameworkObserver::Fate::Lost);
     return 0;
   }
-  with_.framework_observer.told(line.shown, event, FrameworkObserver::Fate::Arrives);
+  options_.framework_observer.on_event(line.shown, event, FrameworkObserver::Fate::Arrives);
   if (event.is<Subscribed>()) {
     line.flow = Flow::Open;
     // Defer the armed faults, so that the first heartbeat is still sent together with SUBSCRIBED.
-    with_.world.after({}, with_.counted);
+    options_.world.after({}, options_.after_count);
   }
   if (!on) return 1;
   const bool retried = event.is<UpdateForward>() && event.as<UpdateForward>().status.uuid.valid();
   if (retried) note_agent(session, event.as<UpdateForward>().status.agent);
-  with_.book.count(*on, latest_agent_);
-  const bool twice = retried && with_.book.hits(ExternalFault::Kind::RepeatUpdate, *on);
+  options_.book.count(*on, latest_agent_);
+  const bool twice = retried && options_.book.hits(ExternalFault::Kind::RepeatUpdate, *on);
   if (twice) {
-    with_.framework_observer.happened("an update arrives twice", latest_agent_);
-    with_.framework_observer.told(line.shown, event, FrameworkObserver::Fate::Arrives);
+    options_.framework_observer.on_fault("an update arrives twice", latest_agent_);
+    options_.framework_observer.on_event(line.shown, event, FrameworkObserver::Fate::Arrives);
   }
-  with_.counted();
+  options_.after_count();
   return twice ? 2 : 1;
 }
 
-void FaultyConnections::end(Line& line, bool abruptly) {
+void FaultyConnections::end(Link& line, bool abruptly) {
   line.flow = Flow::Ending;
-  with_.world.after({}, [this, abruptly, session = line.session->session()] {
-    const auto found = lines_.find(session);
-    if (found == lines_.end()) return;
-    const Line& same = found->second;
+  options_.world.after({}, [this, abruptly, session = line.session->session()] {
+    const auto found = links_.find(session);
+    if (found == links_.end()) return;
+    const Link& same = found->second;
     if (!same.shown.v0) return abruptly ? same.session->abort_stream() : same.session->closed();
-    const std::uint64_t term = with_.world.leader().term;
-    if (std::exchange(ended_term_, term) != term) with_.world.replace_leader();
+    const std::uint64_t term = options_.world.leader().term;
+    if (std::exchange(ended_term_, term) != term) options_.world.replace_leader();
   });
 }
 
 bool FaultyConnections::break_streams() {
   bool hit = false;
-  for (auto& [session, line] : lines_) {
+  for (auto& [session, line] : links_) {
     if (line.flow != Flow::Open && line.flow != Flow::Silent) continue;
     const bool silent = line.flow == Flow::Silent;
     end(line, true);
-    if (silent) with_.book.heal(line.silenced_by);
+    if (silent) options_.book.heal(line.silenced_by);
     hit = true;
   }
-  if (hit) with_.framework_observer.happened("its stream breaks", {});
+  if (hit) options_.framework_observer.on_fault("its stream breaks", {});
   return hit;
 }
 
-bool FaultyConnections::silence_streams(const FaultBook::Entry& fault) {
+bool FaultyConnections::silence_streams(const FaultTracker::Entry& fault) {
   bool hit = false;
-  for (auto& [session, line] : lines_) {
+  for (auto& [session, line] : links_) {
     if (line.flow != Flow::Open) continue;
     line.flow = Flow::Silent;
     line.silenced_by = fault.number;
-    line.noticed_at = with_.world.now() + with_.world.to_simulated(ExternalFaults::kSilenceNoticed);
+    line.noticed_at =
+        options_.world.now() + options_.world.to_simulated(ExternalFaults::kSilenceNoticed);
     hit = true;
   }
   if (hit)
-    with_.framework_observer.happened("its stream goes silent: no events, no heartbeats", {});
+    options_.framework_observer.on_fault("its stream goes silent: no events, no heartbeats", {});
   return hit;
 }
 
-void FaultyConnections::end_silence(const FaultBook::Entry& fault) {
-  for (auto& [session, line] : lines_) {
+void FaultyConnections::end_silence(const FaultTracker::Entry& fault) {
+  for (auto& [session, line] : links_) {
     if (line.flow != Flow::Silent || line.silenced_by != fault.number) continue;
     // A v0 driver gets no heartbeats and cannot detect silence, so its messages simply resume.
     if (line.shown.v0) {
       line.flow = Flow::Open;
-      with_.framework_observer.happened("messages reach it again", {});
+      options_.framework_observer.on_fault("messages reach it again", {});
     } else if (fault.fault.heal) {
       end(line, true);
-      with_.framework_observer.happened("its silent stream breaks", {});
+      options_.framework_observer.on_fault("its silent stream breaks", {});
     }
   }
 }
 
 void FaultyConnections::end_streams() {
-  for (auto& [session, line] : lines_) {
+  for (auto& [session, line] : links_) {
     if (line.shown.v0 || line.flow == Flow::Open) end(line, false);
   }
 }
 
-void FaultyConnections::lose_no_more_answers() {
-  for (auto& [session, line] : lines_) line.to_lose = Answer::None;
+void FaultyConnections::stop_dropping_answers() {
+  for (auto& [session, line] : links_) line.to_lose = Answer::None;
 }
 
-std::uint32_t FaultyConnections::unnoticed() const {
+std::uint32_t FaultyConnections::unnoticed_silences() const {
   std::uint32_t count = 0;
-  for (const auto& [session, line] : lines_) {
-    if (line.flow == Flow::Silent && !line.shown.v0 && with_.world.now() < line.noticed_at) ++count;
+  for (const auto& [session, line] : links_) {
+    if (line.flow == Flow::Silent && !line.shown.v0 && options_.world.now() < line.noticed_at)
+      ++count;
   }
   return count;
 }

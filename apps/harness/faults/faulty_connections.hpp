@@ -27,14 +27,14 @@ class FaultyConnections final : public SchedulerTap {
   struct Options {
     LiveWorld& world;
     FrameworkObserver& framework_observer;
-    FaultBook& book;
+    FaultTracker& book;
     // Called before a call is counted as a trigger.
-    std::function<void(FaultTrigger::On on)> calling;
+    std::function<void(FaultTrigger::On on)> before_call;
     // Called after each message that can be a trigger has been counted.
-    std::function<void()> counted;
+    std::function<void()> after_count;
   };
 
-  explicit FaultyConnections(Options options) : with_(std::move(options)) {}
+  explicit FaultyConnections(Options options) : options_(std::move(options)) {}
 
   [[nodiscard]] bool reachable() const override;
   void on_opened(Session& session, bool v0) override;
@@ -43,20 +43,20 @@ class FaultyConnections final : public SchedulerTap {
   [[nodiscard]] std::uint32_t on_event(Session& session, const Body& event) override;
   [[nodiscard]] bool sends_heartbeats(SessionId session) const override;
   void on_refused(unsigned status, std::string_view why) override;
-  void missed(api::SchedulerCall call, bool v0) override;
+  void report_missed_call(api::SchedulerCall call, bool v0) override;
 
   // break_streams() and silence_streams() return false if there is no stream to which they apply.
   [[nodiscard]] bool break_streams();
-  [[nodiscard]] bool silence_streams(const FaultBook::Entry& fault);
-  void end_silence(const FaultBook::Entry& fault);
+  [[nodiscard]] bool silence_streams(const FaultTracker::Entry& fault);
+  void end_silence(const FaultTracker::Entry& fault);
   void end_streams();
-  void lose_no_more_answers();
+  void stop_dropping_answers();
 
   // Returns true if a v0 driver has ever connected, even if it is currently looking for a leader.
   [[nodiscard]] bool has_v0_driver() const { return has_v0_driver_; }
   // Returns the number of v1 streams that were silenced so recently that the framework may not have
   // noticed yet.
-  [[nodiscard]] std::uint32_t unnoticed() const;
+  [[nodiscard]] std::uint32_t unnoticed_silences() const;
   // Returns the hostname of the agent whose task was most recently launched or updated, or an empty
   // string if there has been no task.
   [[nodiscard]] const std::string& latest_agent() const { return latest_agent_; }
@@ -64,7 +64,7 @@ class FaultyConnections final : public SchedulerTap {
  private:
   enum class Flow : std::uint8_t { Opening, Open, Silent, Ending };
   enum class Answer : std::uint8_t { None, Subscription, Reconciliation, NextUpdate };
-  struct Line {
+  struct Link {
     Session* session = nullptr;
     FrameworkObserver::Connection shown;
     std::uint64_t term = 0;  // The term of the leader to which the connection was opened.
@@ -74,17 +74,17 @@ class FaultyConnections final : public SchedulerTap {
     Time noticed_at;
   };
 
-  [[nodiscard]] CallOutcome fate_of(Line& line, FaultTrigger::On on);
-  [[nodiscard]] bool loses(Line& line, const Body& event);
+  [[nodiscard]] CallOutcome fate_of(Link& line, FaultTrigger::On on);
+  [[nodiscard]] bool should_drop(Link& line, const Body& event);
   void rescind(Session& session, const Accept& call);
   // Applies a RefuseLaunch fault, if one is due. Returns true if the call was answered with
   // TASK_ERROR.
   [[nodiscard]] bool refuse_launch(Session& session, const Accept& call);
   void note_agent(const Session& session, AgentId agent);
-  void end(Line& line, bool abruptly);
+  void end(Link& line, bool abruptly);
 
-  Options with_;
-  std::map<SessionId, Line> lines_;
+  Options options_;
+  std::map<SessionId, Link> links_;
   std::uint64_t opened_ = 0;
   // The latest leader term that was ended in order to disconnect a v0 driver.
   std::uint64_t ended_term_ = 0;

@@ -28,11 +28,11 @@ void AgentFront::handled(const Handled& what, std::span<const Want> wants) {
 }
 
 void AgentFront::serve() {
-  for (const AgentPort::News& news : options_.port.take_news()) {
-    if (news.request) {
-      serve(news.exchange, *news.request);
+  for (const AgentPort::ExchangeUpdate& update : options_.port.take_updates()) {
+    if (update.request) {
+      serve(update.exchange, *update.request);
     } else {
-      options_.executors->stream_has_closed(news.exchange);
+      options_.executors->on_stream_closed(update.exchange);
     }
   }
 }
@@ -55,11 +55,11 @@ void AgentFront::serve(AgentPort::Exchange exchange, const HttpRequest& request)
 }
 
 HttpResponse AgentFront::page(std::string_view path, std::uint32_t agent) const {
-  const Agent& its = *options_.world.world().agent(agent);
+  const Agent& simulated = *options_.world.world().agent(agent);
   if (path == "/health") return {};
   if (path == "/healthz") return readiness(true, {});
   if (path == "/readyz")
-    return readiness(its.registered(), "The agent is not registered with a master");
+    return readiness(simulated.registered(), "The agent is not registered with a master");
   if (path == "/version") return version_page();
   if (path == "/state") return state(agent);
   const auto format = metric_format_of(path);
@@ -70,7 +70,7 @@ HttpResponse AgentFront::page(std::string_view path, std::uint32_t agent) const 
   }
   const NodeId node = options_.world.agent_node(agent);
   MetricWriter out(*format);
-  metrics_.write(its, node, options_.world.now() - *started_.find(node), out);
+  metrics_.write(simulated, node, options_.world.now() - *started_.find(node), out);
   write_status_metrics({}, out);
   HttpResponse response{.headers = {{"Content-Type", media_type_of(*format)}}};
   out.finish(response.body);
@@ -90,7 +90,7 @@ HttpResponse AgentFront::state(std::uint32_t agent) const {
   const NodeId node = options_.world.agent_node(agent);
   const auto page = begin_agent_state(
       *world.agent(agent), 0, info,
-      {everybody_, Subject(), node, options_.world.clock(), *started_.find(node)});
+      {allow_all_, Subject(), node, options_.world.clock(), *started_.find(node)});
   page->assume_sandboxes("/simulated/slaves/" + to_string(world.agent(agent)->id()));
   HttpResponse response = json_response({});
   while (page->write(response.body) == HttpPart::More) {

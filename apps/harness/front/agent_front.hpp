@@ -42,7 +42,7 @@ class AgentFront final : private Observer {
   Options options_;
   std::string master_;
   AgentMetrics metrics_{*this};
-  Authorizer everybody_;
+  Authorizer allow_all_;
   Lookup<NodeId, Time> started_;  // The time at which each agent process started.
   TaskChanges changes_;
 };

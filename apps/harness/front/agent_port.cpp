@@ -42,17 +42,17 @@ HttpServer::Admission AgentPort::admit(HttpRequest& head) const {
   return {.body_bytes_max = accounts::kShortBodyMax};
 }
 
-void AgentPort::add(News news) {
+void AgentPort::add(ExchangeUpdate update) {
   {
     const std::lock_guard lock(mutex_);
-    news_.push_back(std::move(news));
+    updates_.push_back(std::move(update));
   }
   wake_();
 }
 
-std::vector<AgentPort::News> AgentPort::take_news() {
+std::vector<AgentPort::ExchangeUpdate> AgentPort::take_updates() {
   const std::lock_guard lock(mutex_);
-  return std::exchange(news_, {});
+  return std::exchange(updates_, {});
 }
 
 void AgentPort::answer(Exchange exchange, HttpResponse response) {

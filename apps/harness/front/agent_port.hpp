@@ -25,13 +25,13 @@ class AgentPort {
  public:
   // Identifies a request and its response or stream. The numbers start at 1.
   using Exchange = std::uint64_t;
-  struct News {
+  struct ExchangeUpdate {
     Exchange exchange = 0;
     // The new request, or nothing if the exchange's stream was closed.
     std::optional<HttpRequest> request;
   };
 
-  // `wake` is called in the server's thread whenever take_news() has something new to return.
+  // `wake` is called in the server's thread whenever take_updates() has something new to return.
   explicit AgentPort(std::function<void()> wake);
   ~AgentPort();
   AgentPort(const AgentPort&) = delete;
@@ -40,7 +40,7 @@ class AgentPort {
   [[nodiscard]] Result<std::uint16_t> listen() { return http_.listen_on_loopback(); }
   void start(KnownSites sites);
 
-  [[nodiscard]] std::vector<News> take_news();
+  [[nodiscard]] std::vector<ExchangeUpdate> take_updates();
   // For each request, call exactly one of answer(), begin_stream() and close(). A response that is
   // passed to answer() must be complete, not written in parts.
   void answer(Exchange exchange, HttpResponse response);
@@ -52,7 +52,7 @@ class AgentPort {
 
  private:
   [[nodiscard]] HttpServer::Admission admit(HttpRequest& head) const;
-  void add(News news);
+  void add(ExchangeUpdate update);
 
   std::function<void()> wake_;
   KnownSites sites_;
@@ -66,7 +66,7 @@ class AgentPort {
   std::map<Exchange, std::shared_ptr<HttpStream>> streams_;
 
   std::mutex mutex_;
-  std::vector<News> news_;
+  std::vector<ExchangeUpdate> updates_;
   std::thread thread_;
 };
 

@@ -47,7 +47,7 @@ LeaderFront::LeaderFront(Shared shared, const LiveWorld::Leader& leader)
       logged_events_(shared_.log, *master_),
       pending_updates_(reactor_, shared_.world.router(), *master_, logged_events_),
       pages_(reactor_, shared_.log, *master_),
-      master_history_(show_master()),
+      master_history_(publish_master()),
       daemon_calls_(reactor_, pages_, master_->authorizer(),
                     {shared_.options.security, accounts::Server::Master}),
       endpoints_({.reactor = reactor_,
@@ -64,7 +64,7 @@ LeaderFront::LeaderFront(Shared shared, const LiveWorld::Leader& leader)
            .messenger = messenger_,
            .security = shared_.options.security,
            .v0 = shared_.options.v0,
-           .leads = [this] { return leads(); },
+           .leads = [this] { return is_leader(); },
            .leader_moves = shared_.announced || shared_.ports.size() > 1,
            .detection_time = kLeaderDetectionTime}),
       http_(
@@ -112,15 +112,15 @@ DaemonInfo LeaderFront::info_of(std::size_t port) const {
           .port = shared_.ports.number(port),
           .cluster = options.cluster,
           .flags = options.flags,
-          .master_status = [this] { return MasterStatus{.knows_leader = leads()}; },
+          .master_status = [this] { return MasterStatus{.knows_leader = is_leader()}; },
           .process = is_numbered ? "master(" + std::to_string(leader_.term) + ")" : "master",
           .roles = options.roles};
 }
 
-Observer& LeaderFront::show_master() {
+Observer& LeaderFront::publish_master() {
   DaemonInfo info = info_of(port_);
   info.master_status = [this] {
-    return MasterStatus{.knows_leader = leads(),
+    return MasterStatus{.knows_leader = is_leader(),
                         .subscribers = endpoints_.operators().subscribers(),
                         .v0_authentications = v0_.authentications()};
   };
@@ -147,11 +147,11 @@ void LeaderFront::add_standby(std::size_t port) {
 }
 
 void LeaderFront::follow_masters() {
-  if (!standbys_.contains(port_)) shared_.ports.give(port_, &http_);
+  if (!standbys_.contains(port_)) shared_.ports.assign(port_, &http_);
   for (const auto& [port, standby] : standbys_) {
     const bool is_up = !has_own_ports() ||
                        shared_.world.world().master(static_cast<std::uint32_t>(port)) != nullptr;
-    shared_.ports.give(port, is_up ? &standby->server() : nullptr);
+    shared_.ports.assign(port, is_up ? &standby->server() : nullptr);
   }
 }
 
@@ -227,7 +227,7 @@ HttpServer::Admission LeaderFront::admit(HttpRequest& head) {
 }
 
 void LeaderFront::serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
-  if (answer(request, *exchange, leads())) return;
+  if (answer(request, *exchange, is_leader())) return;
   if (!endpoints_.handle(daemon_calls_.access().route(request), request, exchange))
     pages_.show(request, subject_of(request), exchange);
 }
@@ -242,7 +242,7 @@ bool LeaderFront::answer(const HttpRequest& request, HttpExchange& exchange, boo
   } else if (path == "/masters") {
     response = with_callback(page_of_masters(), ScriptCallback(request));
   } else if (!response && !as_leader && daemon_calls_.access().route(request).needs_leader) {
-    response = redirect_to_leader(request, leads() ? address_of(port_) : "");
+    response = redirect_to_leader(request, is_leader() ? address_of(port_) : "");
     if (path == "/api/v1/scheduler") shared_.faults.tap().report_refused(request, *response);
   }
   if (!response) return false;
@@ -258,9 +258,9 @@ HttpResponse LeaderFront::page_of_masters() const {
     if (!shared_.ports.is_open(port)) continue;
     all.push_back({.address = address_of(port),
                    .version = MESETA_VERSION,
-                   .leads = port == port_ && leads()});
+                   .leads = port == port_ && is_leader()});
   }
-  return masters_page(std::move(all), leads() ? address_of(port_) : "", {});
+  return masters_page(std::move(all), is_leader() ? address_of(port_) : "", {});
 }
 
 }  // namespace meseta::harness

@@ -65,8 +65,8 @@ class LeaderFront final : private Observer {
 
  private:
   void handled(const Handled& what, std::span<const Want> wants) override;
-  [[nodiscard]] Observer& show_master();
-  [[nodiscard]] bool leads() const { return !retired_ && master_->leading(); }
+  [[nodiscard]] Observer& publish_master();
+  [[nodiscard]] bool is_leader() const { return !retired_ && master_->leading(); }
   [[nodiscard]] bool has_own_ports() const;
   [[nodiscard]] DaemonInfo info_of(std::size_t port) const;
   [[nodiscard]] std::string address_of(std::size_t port) const;

@@ -11,10 +11,10 @@ namespace meseta::harness {
 
 Result<std::unique_ptr<MasterAnnouncer>> MasterAnnouncer::start(const StoreUrl& url,
                                                                 const Infos& masters) {
-  std::unique_ptr<MasterAnnouncer> made(
+  std::unique_ptr<MasterAnnouncer> announcer(
       new MasterAnnouncer({.url = url, .protobuf_info = api::master_info_as_protobuf}));
   const auto begun = [&]() -> Result<void> {
-    const auto reader = Coordinator::create(made->access_);
+    const auto reader = Coordinator::create(announcer->access_);
     TRY(reader);
     const auto others = (*reader)->master_infos();
     TRY(others);
@@ -24,18 +24,18 @@ Result<std::unique_ptr<MasterAnnouncer>> MasterAnnouncer::start(const StoreUrl& 
       return refuse(
           "the path belongs to another cluster; expected an unused one. The nodes of a killed "
           "`meseta serve` expire after 10 s");
-    return made->bring_about(masters);
+    return announcer->reconcile_nodes(masters);
   }();
   if (!begun) return refuse("--zk: " + url.display_text() + ": " + begun.error().message);
-  made->wanted_ = masters;
-  made->thread_ = std::thread(&MasterAnnouncer::run, made.get());
-  return made;
+  announcer->wanted_ = masters;
+  announcer->thread_ = std::thread(&MasterAnnouncer::run, announcer.get());
+  return announcer;
 }
 
 MasterAnnouncer::~MasterAnnouncer() {
   {
     const std::lock_guard lock(mutex_);
-    ends_ = true;
+    should_stop_ = true;
   }
   changed_.notify_one();
   if (thread_.joinable()) thread_.join();
@@ -48,9 +48,9 @@ void MasterAnnouncer::announce(Infos masters) {
   changed_.notify_one();
 }
 
-std::string MasterAnnouncer::trouble() {
+std::string MasterAnnouncer::last_error() {
   const std::lock_guard lock(mutex_);
-  return trouble_;
+  return last_error_;
 }
 
 void MasterAnnouncer::run() {
@@ -60,14 +60,14 @@ void MasterAnnouncer::run() {
   for (Infos masters = wanted_;;) {
     const Infos tried = std::exchange(masters, wanted_);
     if (masters == tried) {
-      changed_.wait_for(lock, kLookInterval, [&] { return ends_ || wanted_ != tried; });
+      changed_.wait_for(lock, kLookInterval, [&] { return should_stop_ || wanted_ != tried; });
       masters = wanted_;
     }
-    if (ends_) return;
+    if (should_stop_) return;
     lock.unlock();
-    const auto done = bring_about(masters);
+    const auto done = reconcile_nodes(masters);
     lock.lock();
-    if (!done) trouble_ = access_.url.display_text() + ": " + done.error().message;
+    if (!done) last_error_ = access_.url.display_text() + ": " + done.error().message;
   }
 }
 
@@ -77,7 +77,7 @@ void MasterAnnouncer::remove_all() {
   while (!nodes_.empty()) nodes_.pop_back();
 }
 
-Result<void> MasterAnnouncer::bring_about(const Infos& masters) {
+Result<void> MasterAnnouncer::reconcile_nodes(const Infos& masters) {
   if (masters.empty() || (!nodes_.empty() && nodes_.front().info != masters.front())) remove_all();
   if (!nodes_.empty()) {
     const auto exists = nodes_.front().owner->renew({});

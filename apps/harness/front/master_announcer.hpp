@@ -35,7 +35,7 @@ class MasterAnnouncer {
   void announce(Infos masters);
   // Returns the latest error that prevented an update of the nodes, or an empty string if there has
   // been none.
-  [[nodiscard]] std::string trouble();
+  [[nodiscard]] std::string last_error();
 
  private:
   struct Node {
@@ -46,7 +46,7 @@ class MasterAnnouncer {
 
   explicit MasterAnnouncer(StoreAccess access) : access_(std::move(access)) {}
   void run();
-  [[nodiscard]] Result<void> bring_about(const Infos& masters);
+  [[nodiscard]] Result<void> reconcile_nodes(const Infos& masters);
   void remove_all();
 
   StoreAccess access_;
@@ -55,8 +55,8 @@ class MasterAnnouncer {
   std::mutex mutex_;
   std::condition_variable changed_;
   Infos wanted_;
-  std::string trouble_;
-  bool ends_ = false;
+  std::string last_error_;
+  bool should_stop_ = false;
   std::thread thread_;
 };
 

@@ -35,21 +35,21 @@ Result<void> MasterPorts::add(std::uint16_t number, bool closes) {
   Descriptor holder(closes ? socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0) : -1);
   const auto held = closes ? hold_port(holder, ip_, number) : Result<std::uint16_t>(number);
   TRY(held);
-  HttpServer& first = first_servers_.emplace_back(never_run_, HttpServer::Handler());
+  HttpServer& first = placeholder_servers_.emplace_back(idle_reactor_, HttpServer::Handler());
   const auto port = first.listen(ip_, *held);
   TRY(port);
   ports_.push_back({std::move(holder), *port, &first});
   return {};
 }
 
-void MasterPorts::give(std::size_t index, HttpServer* server) {
+void MasterPorts::assign(std::size_t index, HttpServer* server) {
   Port& port = ports_[index];
   HttpServer* const before = std::exchange(port.server, server);
   if (before == server) return;
   if (server == nullptr) return before->close_port();
   if (before != nullptr) return server->take_port(*before);
   // Listening fails if another program has bound this port number. The next call tries again.
-  if (!server->listen(ip_, port.number)) give(index, nullptr);
+  if (!server->listen(ip_, port.number)) assign(index, nullptr);
 }
 
 }  // namespace meseta::harness

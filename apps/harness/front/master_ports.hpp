@@ -22,7 +22,7 @@ namespace meseta::harness {
 class MasterPorts {
  public:
   MasterPorts(Reactor::Guest guest, std::string ip)
-      : never_run_(std::move(guest)), ip_(std::move(ip)) {}
+      : idle_reactor_(std::move(guest)), ip_(std::move(ip)) {}
 
   // Adds a port and starts listening. If `number` is 0, the kernel chooses the port. If `closes` is
   // true, the port stays reserved even while no server listens on it.
@@ -33,7 +33,7 @@ class MasterPorts {
 
   // Makes `server` listen on the port from now on. The server must live until another server takes
   // over. If `server` is null, connections to the port are refused.
-  void give(std::size_t index, HttpServer* server);
+  void assign(std::size_t index, HttpServer* server);
 
  private:
   struct Port {
@@ -42,11 +42,11 @@ class MasterPorts {
     HttpServer* server = nullptr;
   };
 
-  Reactor never_run_;
+  Reactor idle_reactor_;
   std::string ip_;
   // Placeholder servers that open the ports, because a LeaderFront needs its port number before it
   // is constructed.
-  std::deque<HttpServer> first_servers_;
+  std::deque<HttpServer> placeholder_servers_;
   std::vector<Port> ports_;
 };
 

@@ -36,28 +36,31 @@ Result<ProgramStarter::Command> executor_command(RunTask run, const std::string&
   process.kill_grace = AgentOptions().executor_shutdown_grace;
   run.task = make_ref(std::move(process));
 
-  ProgramStarter::Command made{
+  ProgramStarter::Command to_start{
       .program = command->program.empty() ? command->argv.front() : command->program,
       .arguments = command->argv,
       .variables = task_variables(sandbox_location("", run), *run.task, std::nullopt)};
   // Keep the PATH of this process, because a developer's framework is rarely installed in the
   // standard folders.
-  std::erase_if(made.variables, [](const std::string& one) { return one.starts_with("PATH="); });
-  made.variables.insert(made.variables.end(),
-                        {"MESOS_AGENT_ENDPOINT=" + endpoint, "MESOS_SLAVE_PID=slave(1)@" + endpoint,
-                         "MESOS_EXECUTOR_AUTHENTICATION_TOKEN=simulated"});
-  add_executor_variables(run, recovery_timeout, made.variables);
-  made.variables.insert(made.variables.end(), command->environment.begin(),
-                        command->environment.end());
-  if (command->files.empty()) return made;
+  std::erase_if(to_start.variables,
+                [](const std::string& one) { return one.starts_with("PATH="); });
+  to_start.variables.insert(
+      to_start.variables.end(),
+      {"MESOS_AGENT_ENDPOINT=" + endpoint, "MESOS_SLAVE_PID=slave(1)@" + endpoint,
+       "MESOS_EXECUTOR_AUTHENTICATION_TOKEN=simulated"});
+  add_executor_variables(run, recovery_timeout, to_start.variables);
+  to_start.variables.insert(to_start.variables.end(), command->environment.begin(),
+                            command->environment.end());
+  if (command->files.empty()) return to_start;
 
   std::error_code error;
   const auto programs = std::filesystem::read_symlink("/proc/self/exe", error).remove_filename();
-  made.arguments = fetch_command(programs, command->files, {.fetch_cache_bytes_max = 0}, {});
-  made.arguments.insert(made.arguments.end(), {"--", made.program});
-  made.arguments.insert(made.arguments.end(), command->argv.begin() + 1, command->argv.end());
-  made.program = made.arguments.front();
-  return made;
+  to_start.arguments = fetch_command(programs, command->files, {.fetch_cache_bytes_max = 0}, {});
+  to_start.arguments.insert(to_start.arguments.end(), {"--", to_start.program});
+  to_start.arguments.insert(to_start.arguments.end(), command->argv.begin() + 1,
+                            command->argv.end());
+  to_start.program = to_start.arguments.front();
+  return to_start;
 }
 
 }  // namespace
@@ -74,8 +77,9 @@ class RealExecutors::Relay final : public Component {
         node_(world_.loop().add(*this)) {}
 
   void handle(const Event& event, Time /*now*/, Outbox& out) override {
-    if (event.body.is<SessionOpened>()) return meet_agent(event.as<SessionOpened>().peer);
-    if (event.body.is<TaskEnded>() && event.as<TaskEnded>().task == run_.task->name) return leave();
+    if (event.body.is<SessionOpened>()) return attach_agent(event.as<SessionOpened>().peer);
+    if (event.body.is<TaskEnded>() && event.as<TaskEnded>().task == run_.task->name)
+      return remove_self();
     if (!session_.valid() || event.session != session_) return;
     if (event.body.is<LaunchTasks>()) {
       for (const Ref<TaskInfo>& task : event.as<LaunchTasks>().tasks)
@@ -127,7 +131,7 @@ class RealExecutors::Relay final : public Component {
                       how] { host.executor_has_ended(node, id, how); });
   }
 
-  void look_for_exit() {
+  void poll_exit() {
     const auto status = program_ ? program_->take_exit() : std::nullopt;
     if (!status) return;
     using How = ContainerEnd::How;
@@ -137,14 +141,14 @@ class RealExecutors::Relay final : public Component {
 
   [[nodiscard]] NodeId node() const { return node_; }
   [[nodiscard]] bool runs_on(std::uint32_t agent) const { return program_ && agent_ == agent; }
-  [[nodiscard]] bool has_made(const api::ExecutorCall& call) const {
+  [[nodiscard]] bool is_sender_of(const api::ExecutorCall& call) const {
     return call.framework == run_.framework && call.executor == run_.task->executor->name;
   }
   [[nodiscard]] bool has_agent() const { return agent_node_.valid(); }
   [[nodiscard]] AgentPort::Exchange stream() const { return stream_; }
 
  private:
-  void meet_agent(NodeId agent) {
+  void attach_agent(NodeId agent) {
     agent_node_ = agent;
     if (std::exchange(was_started_, true)) return;
     if (const auto started = start(); !started)
@@ -166,7 +170,7 @@ class RealExecutors::Relay final : public Component {
     return {};
   }
 
-  void leave() {
+  void remove_self() {
     end_session();
     program_.reset();
     world_.after({}, [&all = all_, node = node_] {
@@ -238,7 +242,7 @@ void RealExecutors::serve(std::uint32_t agent, AgentPort::Exchange exchange,
   auto call = api::read_executor_call(request.body, *encoding);
   if (!call) return answer(refused(400, call.error().message));
   Relay* const caller =
-      find([&](const Relay& one) { return one.runs_on(agent) && one.has_made(*call); });
+      find([&](const Relay& one) { return one.runs_on(agent) && one.is_sender_of(*call); });
   if (caller == nullptr)
     return answer(refused(400, "Unknown executor: this agent runs no executor with these ids"));
   if (!caller->has_agent()) return answer(refused(503, "The agent has not recovered yet"));
@@ -254,26 +258,26 @@ void RealExecutors::serve(std::uint32_t agent, AgentPort::Exchange exchange,
       refused(406, "The Accept header allows neither application/json nor application/x-protobuf"));
 }
 
-void RealExecutors::stream_has_closed(AgentPort::Exchange stream) {
-  if (Relay* const its = find([&](const Relay& one) { return one.stream() == stream; }))
-    its->end_session();
+void RealExecutors::on_stream_closed(AgentPort::Exchange stream) {
+  if (Relay* const relay = find([&](const Relay& one) { return one.stream() == stream; }))
+    relay->end_session();
 }
 
 void RealExecutors::refuse_v0(std::uint32_t agent, std::string_view name, std::string_view body) {
   const auto message = api::v0::read_from_executor(name, body, {});
   if (!message || message->kind != api::v0::FromExecutor::Kind::Register) return;
   const auto& ids = std::get<SubscribeExecutor>(message->call.content);
-  Relay* const its = find([&](const Relay& one) {
-    return one.runs_on(agent) && one.has_made({ids.framework, ids.executor});
+  Relay* const relay = find([&](const Relay& one) {
+    return one.runs_on(agent) && one.is_sender_of({ids.framework, ids.executor});
   });
-  if (its == nullptr) return;
-  its->end({.how = ContainerEnd::How::Unlaunchable,
-            .message = "the executor speaks the v0 protocol, which a simulated agent does not; "
-                       "leave out real_executors"});
+  if (relay == nullptr) return;
+  relay->end({.how = ContainerEnd::How::Unlaunchable,
+              .message = "the executor speaks the v0 protocol, which a simulated agent does not; "
+                         "leave out real_executors"});
 }
 
-void RealExecutors::look_for_exits() {
-  for (const auto& [node, relay] : running_) relay->look_for_exit();
+void RealExecutors::poll_exits() {
+  for (const auto& [node, relay] : running_) relay->poll_exit();
 }
 
 }  // namespace meseta::harness

@@ -44,11 +44,11 @@ class RealExecutors final : public Executors {
   // Handles a request to the executor API. Call this function and the next three only between two
   // calls of LiveWorld::turn().
   void serve(std::uint32_t agent, AgentPort::Exchange exchange, const HttpRequest& request);
-  void stream_has_closed(AgentPort::Exchange stream);
+  void on_stream_closed(AgentPort::Exchange stream);
   // If the message is the registration of a v0 executor, ends that executor with an error, because
   // simulated agents do not support the v0 protocol.
   void refuse_v0(std::uint32_t agent, std::string_view name, std::string_view body);
-  void look_for_exits();
+  void poll_exits();
 
  private:
   class Relay;

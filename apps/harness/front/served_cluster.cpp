@@ -23,8 +23,8 @@ namespace meseta::harness {
 namespace {
 
 constexpr Duration kServedHeartbeat = seconds(1);
-constexpr Duration kSignalLookInterval = milliseconds(100);
-constexpr Duration kExitLookInterval = milliseconds(50);
+constexpr Duration kSignalPollInterval = milliseconds(100);
+constexpr Duration kExitPollInterval = milliseconds(50);
 constexpr Duration kTurnPauseMax = minutes(1);
 
 // Returns the flag that the signal handler sets. We do not use a reactor's signal handling, because
@@ -125,8 +125,8 @@ class FrontedWorld final : public ServedCluster {
   [[nodiscard]] Result<void> open();
 
   [[nodiscard]] std::vector<std::uint16_t> ports() const override;
-  [[nodiscard]] std::string zookeeper_trouble() const override {
-    return announcer_ ? announcer_->trouble() : "";
+  [[nodiscard]] std::string zookeeper_error() const override {
+    return announcer_ ? announcer_->last_error() : "";
   }
   [[nodiscard]] LiveWorld& world() override { return world_; }
   [[nodiscard]] ExternalFaults& faults() override { return faults_; }
@@ -147,8 +147,8 @@ class FrontedWorld final : public ServedCluster {
   void wake();
   void wake_from_other_thread();
   void set_running(Reactor* reactor);
-  void look_for_signal();
-  void look_for_exits();
+  void poll_signal();
+  void poll_exits();
 
   Options options_;
   DaemonOptions daemon_;
@@ -162,7 +162,7 @@ class FrontedWorld final : public ServedCluster {
   LiveWorld world_;
   std::unique_ptr<RealExecutors> executors_;
   std::unique_ptr<AgentFront> agents_;
-  std::unique_ptr<PlayedTasks> tasks_;
+  std::unique_ptr<SimulatedTasks> tasks_;
   ExternalFaults faults_;
   MasterPorts ports_;
   std::size_t shared_port_ = 0;  // The index of the leader's port, if the masters share a port.
@@ -203,7 +203,7 @@ Result<void> FrontedWorld::open() {
     CHECK(options_.starter != nullptr);
     executors_ = std::make_unique<RealExecutors>(
         RealExecutors::Options{world_, agent_port_, *agent_port_number_, *options_.starter});
-    look_for_exits();
+    poll_exits();
   }
   agents_ = std::make_unique<AgentFront>(
       AgentFront::Options{world_, agent_port_, *agent_port_number_, executors_.get()});
@@ -211,7 +211,7 @@ Result<void> FrontedWorld::open() {
   world_.hooks().leader = [this](const LiveWorld::Leader& leader) { follow(leader); };
   world_.hooks().wake = [this] { wake(); };
   world_.assemble();
-  auto tasks = PlayedTasks::create(
+  auto tasks = SimulatedTasks::create(
       {world_.world(), world_.loop(), world_.launcher(), world_.externals(),
        [this](Transport& outer) -> Transport& { return world_.interpose(outer); },
        executors_.get()},
@@ -269,7 +269,7 @@ void FrontedWorld::follow(const LiveWorld::Leader& leader) {
   if (before.serves(leader)) return before.follow_pause();
   before.retire();
   add_front(leader);
-  if (running_ != nullptr && options_.leader_is) options_.leader_is(fronts_.back()->pid());
+  if (running_ != nullptr && options_.on_leader) options_.on_leader(fronts_.back()->pid());
 }
 
 void FrontedWorld::set_running(Reactor* reactor) {
@@ -278,7 +278,7 @@ void FrontedWorld::set_running(Reactor* reactor) {
 }
 
 void FrontedWorld::run() {
-  if (options_.leader_is) options_.leader_is(fronts_.back()->pid());
+  if (options_.on_leader) options_.on_leader(fronts_.back()->pid());
   if (!options_.awaits_framework) faults_.begin();
   while (!std::exchange(stopped_, false)) {
     while (fronts_.size() > 1) fronts_.pop_front();
@@ -311,9 +311,9 @@ void FrontedWorld::wake_from_other_thread() {
   if (running_ != nullptr) running_->post([this] { wake(); });
 }
 
-void FrontedWorld::look_for_exits() {
-  executors_->look_for_exits();
-  after(kExitLookInterval, [this] { look_for_exits(); });
+void FrontedWorld::poll_exits() {
+  executors_->poll_exits();
+  after(kExitPollInterval, [this] { poll_exits(); });
 }
 
 void FrontedWorld::after(Duration span, std::function<void()> work) {
@@ -330,12 +330,12 @@ void FrontedWorld::stop_on_signal() {
   for (const int number : {SIGINT, SIGTERM}) {
     static_cast<void>(std::signal(number, [](int) { stop_signaled() = true; }));
   }
-  look_for_signal();
+  poll_signal();
 }
 
-void FrontedWorld::look_for_signal() {
+void FrontedWorld::poll_signal() {
   if (stop_signaled()) return stop();
-  after(kSignalLookInterval, [this] { look_for_signal(); });
+  after(kSignalPollInterval, [this] { poll_signal(); });
 }
 
 }  // namespace

@@ -55,7 +55,7 @@ class ServedCluster {
     std::map<std::string, std::string> flags;  // The flags that the page /flags shows.
     // Called with the libprocess pid of each new leader, and with an empty string when there is no
     // leader.
-    std::function<void(const std::string& pid)> leader_is;
+    std::function<void(const std::string& pid)> on_leader;
     // The goals for which the cluster's figures are measured. See LiveWorld::Options.
     const std::vector<Goal>* goals = nullptr;
     LogLevel log_level = LogLevel::Off;  // The log level of the masters.
@@ -77,7 +77,7 @@ class ServedCluster {
   [[nodiscard]] virtual std::vector<std::uint16_t> ports() const = 0;
   // Returns the latest error that kept ZooKeeper from showing the leader, or an empty string if
   // there has been none.
-  [[nodiscard]] virtual std::string zookeeper_trouble() const = 0;
+  [[nodiscard]] virtual std::string zookeeper_error() const = 0;
   [[nodiscard]] virtual LiveWorld& world() = 0;
   [[nodiscard]] virtual ExternalFaults& faults() = 0;
 

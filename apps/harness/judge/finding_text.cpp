@@ -14,30 +14,32 @@ namespace {
 
 // The reconciliation loop in the documentation asks for tasks by id after 5 s, and again after 15
 // s. With a shorter --settle, a finding suggests raising it.
-constexpr Duration kSettleOfTheDocs = seconds(15);
+constexpr Duration kDocumentedSettle = seconds(15);
 constexpr const char* kSubscribeAgain =
     "When the stream ends, or a call fails with 307, 403, 503 or without an answer, wait a second "
     "and subscribe again with the same id, until that succeeds.";
 
-Finding under(const std::string& rule) {
+Finding finding_for_rule(const std::string& rule) {
   return {.rule = rule, .docs = "docs/reference/check.md#" + rule};
 }
 
-Finding about(const std::string& rule, const Observations& observations, const Example& example) {
-  Finding finding = under(rule);
+Finding finding_for_example(const std::string& rule, const Observations& observations,
+                            const Example& example) {
+  Finding finding = finding_for_rule(rule);
   if (example.task == nullptr) {
     finding.story = story_until(observations, kTimeMax);
     return finding;
   }
-  finding.task = story_word(example.id.view());
+  finding.task = printable_text(example.id.view());
   finding.story = story_of(observations, example.id, *example.task);
   return finding;
 }
 
 std::string false_view(const Finding& finding, const TaskRecord& task) {
-  return "Task '" + finding.task + "' " + truth_of(task) + (task.told ? ", but" : ", and") +
-         " the framework was " +
-         (task.told ? "last told " + std::string(to_string(*task.told)) : "told nothing about it") +
+  return "Task '" + finding.task + "' " + real_state_text(task) +
+         (task.reported ? ", but" : ", and") + " the framework was " +
+         (task.reported ? "last told " + std::string(to_string(*task.reported))
+                        : "told nothing about it") +
          ".";
 }
 
@@ -45,22 +47,22 @@ std::string how_to_reconcile(const Observations& observations, const Example& ex
   const FrameworkRecord& framework = *example.framework;
   const TaskRecord& task = *example.task;
   const Time asked = std::max(framework.asked_for_all, framework.asked_by_name);
-  if (asked < framework.back) {
+  if (asked < framework.resubscribed) {
     return std::string(asked == Time{} ? "It has never called RECONCILE."
                                        : "It has not called RECONCILE since it subscribed again.") +
            " After each SUBSCRIBED call it with an empty list, then with the tasks that have had "
            "no answer.";
   }
-  if (task.view() == TaskRecord::View::GivenUp ||
-      std::max(task.launched, task.told_at) < observations.started) {
+  if (task.view() == TaskRecord::View::BelievedLost ||
+      std::max(task.launched, task.reported_at) < observations.started) {
     return "It reconciles only tasks that it names. After each SUBSCRIBED also call RECONCILE with "
            "an empty list, and kill or adopt the tasks that you do not expect.";
   }
-  if (task.asked_at > framework.back) {
+  if (task.asked_at > framework.resubscribed) {
     return "It gave up too early: the master does not answer while it waits for an agent. Ask "
            "again after 5 s, 10 s, 20 s and so on, until each task has had an update.";
   }
-  if (framework.asked_by_name < framework.back) {
+  if (framework.asked_by_name < framework.resubscribed) {
     return "It reconciles only with an empty list, and the master answers that only for tasks that "
            "it knows. Then call RECONCILE with the ids of the tasks that have had no answer.";
   }
@@ -84,7 +86,7 @@ std::string how_to_survive(const Observations& observations, bool repeated) {
 
 // Returns the task whose terminal update was delivered twice just before the command exited, as the
 // likely cause. Returns an empty example if a fault or another event came in between.
-Example behind_crash(const Observations& observations) {
+Example cause_of_crash(const Observations& observations) {
   const auto framework = observations.frameworks.find(observations.repeated.framework);
   if (framework == observations.frameworks.end()) return {};
   const auto task = framework->second.tasks.find(observations.repeated.name);
@@ -94,7 +96,7 @@ Example behind_crash(const Observations& observations) {
   const Time other = std::max({fault, observations.stream_ended, observations.started,
                                observations.error.at, observations.refusal.at,
                                observations.last_event.at, observations.exited - seconds(2)});
-  if (task->second.told_at < other) return {};
+  if (task->second.reported_at < other) return {};
   return {&framework->second, task->first, &task->second};
 }
 
@@ -107,14 +109,14 @@ bool counts_work(const GoalResult& result) {
 
 // Returns a task that may explain a missed goal. We prefer a task that still runs although it was
 // reported lost or the framework tried to kill it. Otherwise we take the task that ended last.
-Example behind_goal(const Observations& observations) {
+Example cause_of_missed_goal(const Observations& observations) {
   Example found;
   std::pair<bool, Time> best;
   for (const auto& [framework_id, framework] : observations.frameworks) {
     for (const auto& [id, task] : framework.tasks) {
-      const bool extra = task.lives() && (task.was_given_up || task.kill_asked);
-      const std::pair rank(extra, task.told_at);
-      if (task.launched == Time{} || (task.lives() && !extra) || rank <= best) continue;
+      const bool extra = task.is_alive() && (task.was_believed_lost || task.kill_asked);
+      const std::pair rank(extra, task.reported_at);
+      if (task.launched == Time{} || (task.is_alive() && !extra) || rank <= best) continue;
       best = rank;
       found = {&framework, id, &task};
     }
@@ -125,7 +127,7 @@ Example behind_goal(const Observations& observations) {
 }  // namespace
 
 Finding crashed(const Observations& observations) {
-  Finding finding = about("crashed", observations, behind_crash(observations));
+  Finding finding = finding_for_example("crashed", observations, cause_of_crash(observations));
   finding.what =
       observations.exit_signal != 0
           ? "The command was ended by signal " + std::to_string(observations.exit_signal) + "."
@@ -136,7 +138,7 @@ Finding crashed(const Observations& observations) {
 }
 
 Finding new_id(const Observations& observations, const Example& example) {
-  Finding finding = about("new-framework-id", observations, example);
+  Finding finding = finding_for_example("new-framework-id", observations, example);
   finding.what = "The framework has subscribed under a new id, and has left task '" + finding.task +
                  "' behind under " + example.framework->id + ".";
   finding.repair =
@@ -150,7 +152,7 @@ Finding new_id(const Observations& observations, const Example& example) {
 }
 
 Finding absent(const Observations& observations, const Example& example) {
-  Finding finding = about("does-not-resubscribe", observations, example);
+  Finding finding = finding_for_example("does-not-resubscribe", observations, example);
   const FrameworkRecord& framework = *example.framework;
   if (observations.ended()) {
     finding.what =
@@ -194,12 +196,12 @@ Finding absent(const Observations& observations, const Example& example) {
 }
 
 Finding unacknowledged(const Observations& observations, const Example& example) {
-  Finding finding = about("does-not-acknowledge", observations, example);
+  Finding finding = finding_for_example("does-not-acknowledge", observations, example);
   const bool of_task = example.task != nullptr;
   const Receipt& receipt =
       of_task ? example.task->receipt : example.framework->operations.at(example.id);
   finding.what = "The update " + std::string(receipt.state) +
-                 (of_task ? " of task '" : " of operation '") + story_word(example.id.view()) +
+                 (of_task ? " of task '" : " of operation '") + printable_text(example.id.view()) +
                  "' was delivered " + counted(receipt.deliveries, "time") +
                  ", and is still unacknowledged.";
   if (receipt.misaddressed) {
@@ -225,30 +227,30 @@ Finding unacknowledged(const Observations& observations, const Example& example)
 }
 
 Finding unreconciled(const Observations& observations, const Example& example) {
-  Finding finding = about("does-not-reconcile", observations, example);
+  Finding finding = finding_for_example("does-not-reconcile", observations, example);
   finding.what = false_view(finding, *example.task);
   finding.repair = how_to_reconcile(observations, example);
-  if (observations.settle < kSettleOfTheDocs)
+  if (observations.settle < kDocumentedSettle)
     finding.repair += " If it waits before it asks, raise --settle.";
   return finding;
 }
 
 Finding lost_task_runs(const Observations& observations, const Example& example) {
-  Finding finding = about("lost-task-runs", observations, example);
+  Finding finding = finding_for_example("lost-task-runs", observations, example);
   finding.what = false_view(finding, *example.task);
   finding.repair = how_to_reconcile(observations, example);
   return finding;
 }
 
-Finding missed(const Observations& observations, const GoalResult& goal) {
+Finding missed_goal(const Observations& observations, const GoalResult& goal) {
   const bool of_tasks = goal.expr.find("external.tasks.") != std::string::npos;
-  const Example example = of_tasks ? behind_goal(observations) : Example{};
-  Finding finding = about("misses-goal", observations, example);
-  finding.what = "The goal '" + story_word(goal.expr) + "' is missed: the value is " +
+  const Example example = of_tasks ? cause_of_missed_goal(observations) : Example{};
+  Finding finding = finding_for_example("misses-goal", observations, example);
+  finding.what = "The goal '" + printable_text(goal.expr) + "' is missed: the value is " +
                  to_text(goal.value) + ".";
   if (!goal.why_unmeasured.empty()) {
-    finding.what =
-        "The goal '" + story_word(goal.expr) + "' cannot be measured: " + goal.why_unmeasured + ".";
+    finding.what = "The goal '" + printable_text(goal.expr) +
+                   "' cannot be measured: " + goal.why_unmeasured + ".";
   }
   const auto suppresses = [](const auto& entry) {
     return entry.second.connection != 0 && entry.second.suppressed;
@@ -261,7 +263,7 @@ Finding missed(const Observations& observations, const GoalResult& goal) {
     finding.repair =
         "Check in its output why it launches or kills tasks, and whether the goal can be met under "
         "these faults.";
-  } else if (example.task != nullptr && example.task->lives()) {
+  } else if (example.task != nullptr && example.task->is_alive()) {
     finding.repair =
         example.task->kill_asked
             ? "A KILL can be lost. Repeat it until the task has ended."
@@ -292,7 +294,7 @@ Finding missed(const Observations& observations, const GoalResult& goal) {
 }
 
 Finding missed_sla(const Observations& observations, const GoalResult& goal) {
-  Finding finding = missed(observations, goal);
+  Finding finding = missed_goal(observations, goal);
   finding.repair =
       "Replace tasks sooner, or check whether the goal can be met under these faults. Outages are "
       "in simulated time, so --speed multiplies the framework's own delays.";
@@ -302,16 +304,16 @@ Finding missed_sla(const Observations& observations, const GoalResult& goal) {
 }
 
 Finding revives_once(const Observations& observations, const GoalResult& goal) {
-  Finding finding = about(kRevivesOnce, observations, {});
+  Finding finding = finding_for_example(kRevivesOnce, observations, {});
   finding.warning = true;
-  finding.what = "A REVIVE was lost, and the goal '" + story_word(goal.expr) +
+  finding.what = "A REVIVE was lost, and the goal '" + printable_text(goal.expr) +
                  "' stayed missed until the stream was ended.";
   finding.repair = "Repeat REVIVE every few seconds while work is waiting and no offer arrives.";
   return finding;
 }
 
 Finding killed_healthy(const Observations& observations, const Example& example) {
-  Finding finding = about("kills-after-subscribing", observations, example);
+  Finding finding = finding_for_example("kills-after-subscribing", observations, example);
   finding.warning = true;
   finding.what = "The goals were met, but the framework killed task '" + finding.task +
                  "' right after it subscribed again.";
@@ -322,7 +324,7 @@ Finding killed_healthy(const Observations& observations, const Example& example)
 }
 
 Finding no_checkpoint(const Observations& observations) {
-  Finding finding = about("does-not-checkpoint", observations, {});
+  Finding finding = finding_for_example("does-not-checkpoint", observations, {});
   finding.warning = true;
   finding.what =
       "The framework keeps tasks running, but they end whenever their agent process restarts, as "
@@ -339,8 +341,9 @@ void blame_refusals(const Observations& observations, Finding& finding) {
 }
 
 Finding gave_up(const Observations& observations) {
-  Finding finding = about("ends-with-failure", observations, behind_crash(observations));
-  finding.warning = observations.set_back;
+  Finding finding =
+      finding_for_example("ends-with-failure", observations, cause_of_crash(observations));
+  finding.warning = observations.had_setback;
   finding.what = "The command called TEARDOWN, and ended with status " +
                  std::to_string(observations.exit_status) + ".";
   finding.repair =
@@ -355,7 +358,7 @@ Finding gave_up(const Observations& observations) {
 }
 
 Finding expires(const Observations& observations, const FrameworkRecord& framework) {
-  Finding finding = about("ends-with-stream", observations, {});
+  Finding finding = finding_for_example("ends-with-stream", observations, {});
   finding.warning = true;
   finding.what = "The framework has a failover_timeout of " + to_text(framework.failover_timeout) +
                  ", so the master removes it and its tasks when it loses its stream" +
@@ -367,14 +370,14 @@ Finding expires(const Observations& observations, const FrameworkRecord& framewo
   return finding;
 }
 
-Finding held(const Observations& observations, const FrameworkRecord::HeldOffer& offer) {
-  Finding finding = under("holds-offers");
+Finding held_offer(const Observations& observations, const FrameworkRecord::HeldOffer& offer) {
+  Finding finding = finding_for_rule("holds-offers");
   finding.warning = true;
   finding.what = "The framework has not answered an offer for more than " +
-                 to_text(observations.patience()) + ".";
+                 to_text(observations.reaction_time_max()) + ".";
   finding.story = {
       story_line(observations,
-                 {offer.since, "the framework is offered " + story_word(offer.host.view())}),
+                 {offer.since, "the framework is offered " + printable_text(offer.host.view())}),
       story_line(observations,
                  {observations.deadline,
                   "it still holds the offer, so no other framework gets these resources"})};
@@ -383,9 +386,9 @@ Finding held(const Observations& observations, const FrameworkRecord::HeldOffer&
   return finding;
 }
 
-Finding hasty(const Observations& observations, std::string_view calls, const CallBurst& burst,
-              Time now) {
-  Finding finding = under("no-backoff");
+Finding repeated_calls(const Observations& observations, std::string_view calls,
+                       const CallBurst& burst, Time now) {
+  Finding finding = finding_for_rule("no-backoff");
   finding.warning = true;
   finding.count = burst.calls;
   finding.what = "The framework has made " + std::to_string(burst.calls) + " " +
@@ -397,8 +400,8 @@ Finding hasty(const Observations& observations, std::string_view calls, const Ca
   return finding;
 }
 
-Finding reused(const Observations& observations, const Example& example, Time now) {
-  Finding finding = about("reuses-task-ids", observations, example);
+Finding reused_task_id(const Observations& observations, const Example& example, Time now) {
+  Finding finding = finding_for_example("reuses-task-ids", observations, example);
   finding.warning = true;
   finding.what =
       "The framework has launched more than one task with the id '" + finding.task + "'.";

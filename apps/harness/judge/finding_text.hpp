@@ -23,15 +23,15 @@ Finding absent(const Observations& observations, const Example& example);
 Finding unacknowledged(const Observations& observations, const Example& example);
 Finding unreconciled(const Observations& observations, const Example& example);
 Finding lost_task_runs(const Observations& observations, const Example& example);
-Finding missed(const Observations& observations, const GoalResult& goal);
+Finding missed_goal(const Observations& observations, const GoalResult& goal);
 Finding missed_sla(const Observations& observations, const GoalResult& goal);
 
 Finding gave_up(const Observations& observations);
 Finding expires(const Observations& observations, const FrameworkRecord& framework);
-Finding held(const Observations& observations, const FrameworkRecord::HeldOffer& offer);
-Finding hasty(const Observations& observations, std::string_view calls, const CallBurst& burst,
-              Time now);
-Finding reused(const Observations& observations, const Example& example, Time now);
+Finding held_offer(const Observations& observations, const FrameworkRecord::HeldOffer& offer);
+Finding repeated_calls(const Observations& observations, std::string_view calls,
+                       const CallBurst& burst, Time now);
+Finding reused_task_id(const Observations& observations, const Example& example, Time now);
 [[nodiscard]] Finding killed_healthy(const Observations& observations, const Example& example);
 [[nodiscard]] Finding no_checkpoint(const Observations& observations);
 

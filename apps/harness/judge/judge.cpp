@@ -33,7 +33,7 @@ std::string declined_offers(const Observations& observations) {
     return "it got " + counted(observations.offered, "offer") + ", and declined none";
   return "it declined " + counted(observations.declined, "offer") +
          (observations.declined == 1 ? ", which had " : ", the largest of which had ") +
-         story_word(to_string(observations.largest_declined));
+         printable_text(to_string(observations.largest_declined));
 }
 
 std::string why_idle(const Observations& observations) {
@@ -70,7 +70,7 @@ std::string why_idle(const Observations& observations) {
 bool was_stopped_early(const Observations& observations) {
   const auto is_expired = [](const auto& entry) { return entry.second.expired(); };
   return observations.figures.launched == 0 &&
-         (observations.quit || std::ranges::any_of(observations.frameworks, is_expired));
+         (observations.quit_early || std::ranges::any_of(observations.frameworks, is_expired));
 }
 
 // Prepares a round in which the streams stay open. Each connected framework is then judged by what
@@ -78,8 +78,8 @@ bool was_stopped_early(const Observations& observations) {
 void keep_streams(Observations& observations) {
   for (auto& [id, framework] : observations.frameworks) {
     if (framework.connection == 0) continue;
-    framework.spared = true;
-    framework.back = framework.subscribed;
+    framework.stream_kept = true;
+    framework.resubscribed = framework.subscribed;
   }
 }
 
@@ -106,7 +106,7 @@ Judge::Judge(Options options)
   observations_->real_addresses = options_.real_addresses;
   observations_->real_executors = options_.real_executors;
   observations_->elapsed = options_.elapsed;
-  headcount_.set_wanted({}, options_.wants);
+  headcount_.set_wanted({}, options_.wanted_tasks);
 }
 
 Judge::~Judge() = default;
@@ -120,12 +120,12 @@ void Judge::command_started() {
   const bool first = observations_->began == Time{};
   if (first) observations_->began = now_;
   Recorder(*observations_, now_)
-      .note_course(first ? "the command starts" : "the command starts again");
+      .note_timeline(first ? "the command starts" : "the command starts again");
 }
 
 void Judge::command_killed() {
-  Recorder(*observations_, now()).note_strike();
-  Recorder(*observations_, now_).note_course("the command gets SIGKILL");
+  Recorder(*observations_, now()).note_injection();
+  Recorder(*observations_, now_).note_timeline("the command gets SIGKILL");
 }
 
 void Judge::command_exited(Exit exit) {
@@ -136,15 +136,15 @@ void Judge::command_exited(Exit exit) {
   observations_->exited = now();
   observations_->exit_status = exit.status;
   observations_->exit_signal = exit.signal;
-  Recorder(*observations_, now_).note_course("the command ends");
+  Recorder(*observations_, now_).note_timeline("the command ends");
 }
 
 void Judge::start_round() {
   observations_->deadline = {};
   observations_->goals.clear();
   for (auto& [id, framework] : observations_->frameworks) {
-    framework.spared = false;
-    framework.back = {};
+    framework.stream_kept = false;
+    framework.resubscribed = {};
   }
 }
 
@@ -152,7 +152,7 @@ void Judge::begin_review() {
   start_round();
   observations_->healed = now();
   keep_streams(*observations_);
-  if (options_.has_faults) Recorder(*observations_, now_).note_course("all faults have healed");
+  if (options_.has_faults) Recorder(*observations_, now_).note_timeline("all faults have healed");
 }
 
 void Judge::stream_ended() {
@@ -160,13 +160,13 @@ void Judge::stream_ended() {
       !observations_->goals.empty() && std::ranges::all_of(observations_->goals, &GoalResult::met);
   start_round();
   observations_->stream_ended = now();
-  observations_->set_back = true;
+  observations_->had_setback = true;
   Recorder(*observations_, now_)
-      .note_course(options_.has_faults ? "all faults have healed, and the stream is ended"
-                                       : "the stream is ended");
+      .note_timeline(options_.has_faults ? "all faults have healed, and the stream is ended"
+                                         : "the stream is ended");
 }
 
-bool Judge::spare_streams() {
+bool Judge::keep_streams_open() {
   const auto would_end = [](const auto& entry) {
     return entry.second.connection != 0 && entry.second.ends_with_stream();
   };
@@ -180,35 +180,37 @@ bool Judge::spare_streams() {
 std::optional<Verdict> Judge::verdict() {
   Observations& observations = *observations_;
   if (!observations.overflow.empty()) {
-    return Verdict{.untested = "the command had more than " + observations.overflow +
-                               ", which is too many to judge"};
+    return Verdict{.untested_reason = "the command had more than " + observations.overflow +
+                                      ", which is too many to judge"};
   }
   // There was no fault and no launch, so there is nothing to judge. The scenario's clock may not
   // even have started.
   if (!observations.faulted && observations.figures.launched == 0) {
     const std::string idle = why_idle(observations);
-    return Verdict{.untested = idle, .idle = idle, .declined = declined_offers(observations)};
+    return Verdict{.untested_reason = idle,
+                   .idle_reason = idle,
+                   .declined_offers = declined_offers(observations)};
   }
   if (observations.deadline == Time{}) {
     observations.deadline = now();
     if (!excuses_goals()) observations.goals = first_results(options_);
   }
-  look_at_goals();
+  check_goals();
   auto findings = check_rules(observations, now());
   if (!findings) return std::nullopt;
   const auto stall = std::ranges::find(*findings, finding_text::kRevivesOnce, &Finding::rule);
   if (stall != findings->end()) observations.stall = *stall;
   Verdict verdict{.findings = *std::move(findings),
-                  .idle = why_idle(observations),
-                  .declined = declined_offers(observations),
-                  .gave_up = observations.failed() || observations.quit};
-  if (verdict.idle.empty()) return verdict;
+                  .idle_reason = why_idle(observations),
+                  .declined_offers = declined_offers(observations),
+                  .abandoned = observations.failed() || observations.quit_early};
+  if (verdict.idle_reason.empty()) return verdict;
   // No task has run although there was no fault. The scenario probably does not suit the framework,
   // so the findings are dropped.
   if (!observations.faulted) verdict.findings.clear();
   if (std::ranges::all_of(verdict.findings, &Finding::warning) &&
       !(observations.faulted && was_stopped_early(observations)))
-    verdict.untested = verdict.idle;
+    verdict.untested_reason = verdict.idle_reason;
   return verdict;
 }
 
@@ -217,7 +219,7 @@ std::uint64_t Judge::tasks_launched() const { return observations_->figures.laun
 std::uint64_t Judge::tasks_finished() const { return observations_->figures.finished; }
 
 Outage Judge::outage() const {
-  if (!outage_ && options_.wants > 0 && options_.simulated() >= options_.duration)
+  if (!outage_ && options_.wanted_tasks > 0 && options_.simulated() >= options_.duration)
     outage_ = headcount_.figures_until(Time{} + options_.duration).outage;
   return outage_.value_or(Outage{});
 }
@@ -237,7 +239,7 @@ GoalResult Judge::result_of(const Goal& goal) const {
 
 // Evaluates the external goals that are not met yet. A figure can go up and down, so a goal counts
 // as met if it holds at any moment after the deadline.
-void Judge::look_at_goals() {
+void Judge::check_goals() {
   if (observations_->goals.empty()) return;
   auto result = observations_->goals.begin();
   for (const Goal& goal : options_.goals) {
@@ -260,35 +262,35 @@ bool Judge::excuses_goals() const {
          });
 }
 
-void Judge::called(const Connection& from, const Body& call, Fate fate) {
+void Judge::on_call(const Connection& from, const Body& call, Fate fate) {
   if (fate == Fate::Refused) return Recorder(*observations_, now()).note_refused_call(from, call);
   Recorder(*observations_, now()).note_call(from, call, fate == Fate::Lost);
 }
 
-void Judge::refused(unsigned status, std::string_view why) {
+void Judge::on_refusal(unsigned status, std::string_view why) {
   Recorder(*observations_, now()).note_refusal(status, why);
 }
 
-void Judge::told(const Connection& to, const Body& event, Fate fate) {
+void Judge::on_event(const Connection& to, const Body& event, Fate fate) {
   Recorder(*observations_, now()).note_event(to, event, fate == Fate::Lost);
 }
 
-void Judge::disconnected(const Connection& connection) {
+void Judge::on_disconnect(const Connection& connection) {
   Recorder(*observations_, now()).note_end(connection);
 }
 
-void Judge::task_is(const Task& task, TaskState state) {
+void Judge::on_task_state(const Task& task, TaskState state) {
   const std::uint64_t ran = observations_->figures.running;
-  Recorder(*observations_, now()).note_truth(task, state);
+  Recorder(*observations_, now()).note_real_state(task, state);
   const std::uint64_t runs = observations_->figures.running;
-  if (options_.wants > 0 && !outage_) {
+  if (options_.wanted_tasks > 0 && !outage_) {
     if (runs > ran) headcount_.up(Time{} + options_.simulated());
     if (runs < ran) headcount_.down(Time{} + options_.simulated());
   }
-  look_at_goals();
+  check_goals();
 }
 
-void Judge::happened(std::string_view what, std::string_view hostname) {
+void Judge::on_fault(std::string_view what, std::string_view hostname) {
   Recorder(*observations_, now()).note_fault(what, hostname);
 }
 

@@ -44,13 +44,14 @@ struct Verdict {
   std::vector<Finding> findings;  // The findings, with the root cause first and warnings last.
   // If the trial tested nothing, and so does not pass even without a mistake, the reason. Otherwise
   // empty.
-  std::string untested;
+  std::string untested_reason;
   // If no task has run, a message that says so, even if a fault is the cause. Otherwise empty.
-  std::string idle;
-  std::string declined;  // A description of the offers that the framework received and declined.
+  std::string idle_reason;
+  std::string
+      declined_offers;  // A description of the offers that the framework received and declined.
   // True if the command exited with an error, or called TEARDOWN after a fault with work
   // unfinished.
-  bool gave_up = false;
+  bool abandoned = false;
 };
 
 class Judge final : public FrameworkObserver {
@@ -76,7 +77,7 @@ class Judge final : public FrameworkObserver {
     // The number of tasks that should be running. If it is above 0, outages are measured from the
     // start of the scenario until `duration`. `simulated` returns the simulated time since that
     // start.
-    std::uint32_t wants = 0;
+    std::uint32_t wanted_tasks = 0;
     Duration duration = {};
     std::function<Duration()> simulated = {};
   };
@@ -102,7 +103,7 @@ class Judge final : public FrameworkObserver {
   // If ending the streams would make the master remove a framework, begins the last round with the
   // streams left open, in place of stream_ended(), and returns true. Otherwise does nothing and
   // returns false.
-  [[nodiscard]] bool spare_streams();
+  [[nodiscard]] bool keep_streams_open();
 
   // Returns the verdict, or nothing if a suspected mistake is too recent to count. In that case,
   // let the cluster run and call again in about 250 ms. A verdict is returned at most 2 * `settle`
@@ -125,18 +126,18 @@ class Judge final : public FrameworkObserver {
   // was silently lost, because the framework need not recover from that until it subscribes again.
   [[nodiscard]] bool excuses_goals() const;
 
-  void called(const Connection& from, const Body& call, Fate fate) override;
-  void refused(unsigned status, std::string_view why) override;
-  void told(const Connection& to, const Body& event, Fate fate) override;
-  void disconnected(const Connection& connection) override;
-  void task_is(const Task& task, TaskState state) override;
-  void happened(std::string_view what, std::string_view hostname) override;
+  void on_call(const Connection& from, const Body& call, Fate fate) override;
+  void on_refusal(unsigned status, std::string_view why) override;
+  void on_event(const Connection& to, const Body& event, Fate fate) override;
+  void on_disconnect(const Connection& connection) override;
+  void on_task_state(const Task& task, TaskState state) override;
+  void on_fault(std::string_view what, std::string_view hostname) override;
 
  private:
   Time now();
   // Evaluates an external goal with the current figures.
   [[nodiscard]] GoalResult result_of(const Goal& goal) const;
-  void look_at_goals();
+  void check_goals();
   // Starts a new round of judging: clears the deadline, the goal results and each framework's
   // `back` time.
   void start_round();

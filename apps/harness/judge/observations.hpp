@@ -24,7 +24,7 @@ struct StoryLine {
 
 // A series of identical calls in quick succession.
 struct CallBurst {
-  Digest of;
+  Digest digest;
   Duration since;  // The time of the first call, as returned by Observations::elapsed.
   std::uint64_t calls = 0;
 };
@@ -45,7 +45,7 @@ struct FrameworkRecord {
   // The time of the subscription after which the framework must reconcile. This is its first
   // subscription after the streams were ended, or its current subscription if its stream is left
   // open.
-  Time back;
+  Time resubscribed;
   Time disconnected;
   Time launched;
   Time asked_for_all;
@@ -56,10 +56,10 @@ struct FrameworkRecord {
   bool torn_down = false;  // True if the framework has called TEARDOWN, even if the call was lost.
   bool removed = false;    // True if the master has told the framework that it was removed.
   // True if the cluster or a fault ended the latest connection, rather than the framework itself.
-  bool cut = false;
-  // True if the check left the framework's stream open, so `back` is the time of an earlier
+  bool was_cut_off = false;
+  // True if the check left the framework's stream open, so `resubscribed` is the time of an earlier
   // subscription.
-  bool spared = false;
+  bool stream_kept = false;
   bool suppressed = false;
   // True if an offer, or a call other than REVIVE, was silently lost since the latest subscription.
   bool lost_message = false;
@@ -81,7 +81,7 @@ struct FrameworkRecord {
   // Returns true if the master has removed the framework, or is about to, because it was
   // disconnected for longer than its failover timeout.
   [[nodiscard]] bool expired() const {
-    return !torn_down && (removed || (connection == 0 && cut && ends_with_stream()));
+    return !torn_down && (removed || (connection == 0 && was_cut_off && ends_with_stream()));
   }
 };
 
@@ -113,11 +113,11 @@ struct Observations {
   bool faulted = false;  // True if a fault has occurred.
   // True if a fault has occurred, the check has ended the stream, or a task has ended
   // unsuccessfully.
-  bool set_back = false;
+  bool had_setback = false;
   // True if the latest terminal update that a framework received was TASK_FINISHED.
   bool succeeded = false;
   // True if the framework called TEARDOWN after a fault, without having finished its work.
-  bool quit = false;
+  bool quit_early = false;
   // True if the goals were met and no call had been lost when the check ended the stream, so the
   // framework had nothing to correct.
   bool was_in_order = false;
@@ -145,7 +145,7 @@ struct Observations {
   std::string overflow;
 
   // The latest events of the command and its connections, such as starts and subscriptions.
-  Recent<StoryLine> course;
+  Recent<StoryLine> timeline;
   Recent<StoryLine> faults;  // The latest faults that are not specific to one agent.
   std::map<Text, Recent<StoryLine>> faults_by_host;
 
@@ -157,12 +157,12 @@ struct Observations {
   // The results of the goals since the deadline. Once a goal is met, it stays met.
   std::vector<GoalResult> goals;
   std::map<std::string_view, CallBurst> bursts;
-  Time prompted;  // The time at which a framework last received a new task state.
+  Time prompted_at;  // The time at which a framework last received a new task state.
   // The number of repeated calls that are still excused. Each new task state excuses one call.
-  std::uint64_t calls_prompted = 0;
+  std::uint64_t excused_calls = 0;
   // The number of refused calls that are still excused. Each outstanding offer excuses one.
-  std::size_t offers_to_answer = 0;
-  std::optional<Finding> haste;
+  std::size_t excused_refusals = 0;
+  std::optional<Finding> repetition;
   std::optional<Finding> reuse;
   // The warning that a lost REVIVE kept the framework from meeting a goal during the review, if
   // any.
@@ -175,7 +175,7 @@ struct Observations {
   [[nodiscard]] bool failed() const { return ended() && (exit_status != 0 || exit_signal != 0); }
   // Returns how long a framework may take for something that it should do immediately, such as
   // acknowledging an update.
-  [[nodiscard]] Duration patience() const { return std::max(settle / 2, seconds(1)); }
+  [[nodiscard]] Duration reaction_time_max() const { return std::max(settle / 2, seconds(1)); }
 };
 
 }  // namespace meseta::harness

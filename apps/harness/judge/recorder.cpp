@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::size_t kJudgedFrameworksMax = 10'000;
 constexpr std::size_t kRefusedTasksMax = 16;
-constexpr std::size_t kCourseLinesMax = 8;
+constexpr std::size_t kTimelineLinesMax = 8;
 constexpr std::size_t kFaultLinesMax = 1'000;
 constexpr std::size_t kHostLinesMax = 16;
 constexpr std::uint64_t kBurstCalls = 30;
@@ -48,7 +48,7 @@ void Recorder::forget_settled() {
   if (observations_.records < observations_.records_kept + observations_.records_max / 5) return;
   for (auto& [id, framework] : observations_.frameworks) {
     observations_.records -= std::erase_if(framework.tasks, [](const auto& entry) {
-      return !entry.second.lives() && !entry.second.awaited() && !entry.second.receipt.due();
+      return !entry.second.is_alive() && !entry.second.is_awaited() && !entry.second.receipt.due();
     });
     observations_.records -=
         std::erase_if(framework.operations, [](const auto& entry) { return !entry.second.due(); });
@@ -62,38 +62,38 @@ void Recorder::note_view(TaskRecord& task, TaskRecord::View before) {
   if (task.view() == before) return;
   observations_.changed = now_;
   task.wrong_since = now_;
-  task.was_given_up = task.was_given_up || task.view() == TaskRecord::View::GivenUp;
+  task.was_believed_lost = task.was_believed_lost || task.view() == TaskRecord::View::BelievedLost;
 }
 
-void Recorder::note_course(std::string text) {
-  observations_.course.add({now_, std::move(text)}, kCourseLinesMax);
+void Recorder::note_timeline(std::string text) {
+  observations_.timeline.add({now_, std::move(text)}, kTimelineLinesMax);
 }
 
-void Recorder::note_strike() {
-  observations_.set_back = true;
+void Recorder::note_injection() {
+  observations_.had_setback = true;
   observations_.faulted = observations_.has_faults;
 }
 
 void Recorder::note_fault(std::string_view what, std::string_view hostname) {
-  note_strike();
-  StoryLine line{now_, story_word(what)};
+  note_injection();
+  StoryLine line{now_, printable_text(what)};
   if (hostname.empty()) return observations_.faults.add(std::move(line), kFaultLinesMax);
   observations_.faults_by_host[Text(hostname)].add(std::move(line), kHostLinesMax);
 }
 
 void Recorder::note_repetition(std::string_view calls, Digest of) {
-  if (observations_.haste) return;
+  if (observations_.repetition) return;
   CallBurst& burst = observations_.bursts[calls];
   const Duration elapsed = observations_.elapsed();
-  if (burst.calls == 0 || burst.of != of || elapsed > burst.since + kBurstSpan)
-    burst = {.of = of, .since = elapsed};
+  if (burst.calls == 0 || burst.digest != of || elapsed > burst.since + kBurstSpan)
+    burst = {.digest = of, .since = elapsed};
   // A framework may respond to each status update with one call, even if many updates arrive at
   // once. Such calls do not count toward a burst.
-  if (observations_.calls_prompted > 0 &&
-      now_ < observations_.prompted + observations_.patience()) {
-    --observations_.calls_prompted;
+  if (observations_.excused_calls > 0 &&
+      now_ < observations_.prompted_at + observations_.reaction_time_max()) {
+    --observations_.excused_calls;
   } else if (++burst.calls == kBurstCalls) {
-    observations_.haste = finding_text::hasty(observations_, calls, burst, now_);
+    observations_.repetition = finding_text::repeated_calls(observations_, calls, burst, now_);
   }
 }
 
@@ -101,9 +101,9 @@ void Recorder::note_refusal(unsigned status, std::string_view why) {
   if (why.ends_with('\n')) why.remove_suffix(1);
   observations_.refusal_status = status;
   observations_.refusal = {
-      now_, "a call is refused with " + std::to_string(status) + ": " + story_word(why)};
-  if (observations_.offers_to_answer == 0) return note_repetition("calls that were refused", {});
-  --observations_.offers_to_answer;
+      now_, "a call is refused with " + std::to_string(status) + ": " + printable_text(why)};
+  if (observations_.excused_refusals == 0) return note_repetition("calls that were refused", {});
+  --observations_.excused_refusals;
 }
 
 void Recorder::note_refused_call(const Connection& from, const Body& call) {
@@ -118,7 +118,7 @@ void Recorder::note_refused_call(const Connection& from, const Body& call) {
 }
 
 void Recorder::note_call(const Connection& from, const Body& call, bool lost) {
-  if (lost) note_strike();
+  if (lost) note_injection();
   if (call.is<Subscribe>()) {
     observations_.attempted = now_;
     observations_.attempts[from.number] = {call.as<Subscribe>().framework,
@@ -144,7 +144,7 @@ void Recorder::note_call(const Connection& from, const Body& call, bool lost) {
     if (auto* const receipt = entry_in(framework->operations, ack.operation))
       note_receipt(*framework, *receipt, ack.uuid, ack.agent);
   } else if (call.is<Reconcile>()) {
-    note_questions(*framework, call.as<Reconcile>());
+    note_reconcile(*framework, call.as<Reconcile>());
     note_repetition("identical RECONCILE calls", call.digest());
   } else if (call.is<Kill>()) {
     note_kill(*framework, call.as<Kill>().task, lost);
@@ -163,26 +163,28 @@ void Recorder::note_call(const Connection& from, const Body& call, bool lost) {
 void Recorder::note_kill(FrameworkRecord& framework, const Text& id, bool lost) {
   TaskRecord* const task = entry_in(framework.tasks, id);
   if (task == nullptr) return;
-  const bool was_wanted = task->lives() && task->launched != Time{} &&
+  const bool was_wanted = task->is_alive() && task->launched != Time{} &&
                           task->launched < observations_.stream_ended && !task->kill_asked &&
-                          !task->was_given_up;
+                          !task->was_believed_lost;
   task->kill_asked = true;
   task->kill_arrived = task->kill_arrived || !lost;
-  task->note({now_, lost ? TaskNote::What::NotKilled : TaskNote::What::Killed});
-  const bool follows_subscription = !framework.spared && framework.back != Time{} &&
-                                    now_ < framework.back + observations_.patience();
+  task->note({now_, lost ? TaskNote::What::KillLost : TaskNote::What::Killed});
+  const bool follows_subscription =
+      !framework.stream_kept && framework.resubscribed != Time{} &&
+      now_ < framework.resubscribed + observations_.reaction_time_max();
   if (was_wanted && follows_subscription && observations_.was_in_order && !observations_.churn)
     observations_.churn = finding_text::killed_healthy(observations_, {&framework, id, task});
 }
 
 void Recorder::note_teardown(FrameworkRecord& framework) {
-  const auto is_awaited = [](const auto& entry) { return entry.second.awaited(); };
-  observations_.quit = observations_.faulted && (!observations_.succeeded ||
-                                                 std::ranges::any_of(framework.tasks, is_awaited));
+  const auto is_awaited = [](const auto& entry) { return entry.second.is_awaited(); };
+  observations_.quit_early =
+      observations_.faulted &&
+      (!observations_.succeeded || std::ranges::any_of(framework.tasks, is_awaited));
   // Drivers also call TEARDOWN after the error that the framework was removed. Such a call does not
   // count as a deliberate teardown.
   framework.torn_down = framework.torn_down || !framework.expired();
-  note_course("the framework calls TEARDOWN");
+  note_timeline("the framework calls TEARDOWN");
 }
 
 void Recorder::note_declines(FrameworkRecord& framework, const std::vector<OfferId>& offers) {
@@ -216,7 +218,7 @@ void Recorder::note_launches(FrameworkRecord& framework, const Connection& from,
       ++observations_.reuse->count;
     } else if (task.launched != Time{}) {
       observations_.reuse =
-          finding_text::reused(observations_, {&framework, info->name, &task}, now_);
+          finding_text::reused_task_id(observations_, {&framework, info->name, &task}, now_);
     }
     task = {.host = host,
             .launched = now_,
@@ -231,16 +233,16 @@ void Recorder::note_launches(FrameworkRecord& framework, const Connection& from,
   });
 }
 
-void Recorder::note_questions(FrameworkRecord& framework, const Reconcile& call) {
+void Recorder::note_reconcile(FrameworkRecord& framework, const Reconcile& call) {
   if (call.tasks.empty() && framework.asked_for_all < framework.subscribed) {
-    note_course("the framework calls RECONCILE with an empty list");
+    note_timeline("the framework calls RECONCILE with an empty list");
   }
   (call.tasks.empty() ? framework.asked_for_all : framework.asked_by_name) = now_;
   for (const Reconcile::Claim& claim : call.tasks) {
     framework.refused.erase(claim.task);
     if (auto* const task = entry_in(framework.tasks, claim.task)) {
       task->asked_at = now_;
-      task->note({now_, TaskNote::What::Asked});
+      task->note({now_, TaskNote::What::Reconciled});
     }
   }
 }
@@ -277,7 +279,7 @@ void Recorder::note_event(const Connection& to, const Body& event, bool lost) {
                                      offer.resources};
       ++observations_.offered;
     }
-    observations_.offers_to_answer = framework->offers.size();
+    observations_.excused_refusals = framework->offers.size();
   } else if (event.is<OperationUpdateForward>() && !lost) {
     const OperationStatus& status = event.as<OperationUpdateForward>().status;
     if (!status.uuid.valid()) return;
@@ -299,7 +301,7 @@ void Recorder::note_subscription(const Connection& to, FrameworkId id, bool lost
   if (framework.created == Time{}) framework.created = now_;
   const Observations::Attempt* const attempt = entry_in(observations_.attempts, to.number);
   const Ref<FrameworkInfo> info = attempt != nullptr ? attempt->info : nullptr;
-  framework.id = story_word(known_as(id, info));
+  framework.id = printable_text(known_as(id, info));
   if (info) {
     framework.failover_timeout = info->failover_timeout;
     framework.checkpoint = info->checkpoint;
@@ -309,15 +311,15 @@ void Recorder::note_subscription(const Connection& to, FrameworkId id, bool lost
   if (lost || (framework.connection == to.number && !to.v0)) return;
   const bool first = framework.subscribed == Time{};
   if (first) ++observations_.figures.frameworks;
-  note_course(first ? "the framework subscribes, and gets the id " + framework.id
-                    : "the framework subscribes again");
+  note_timeline(first ? "the framework subscribes, and gets the id " + framework.id
+                      : "the framework subscribes again");
   framework.connection = to.number;
   framework.v0 = to.v0;
   framework.subscribed = now_;
-  framework.torn_down = framework.removed = framework.suppressed = observations_.quit = false;
+  framework.torn_down = framework.removed = framework.suppressed = observations_.quit_early = false;
   framework.lost_message = framework.lost_revive = false;
   const bool is_awaited = observations_.stream_ended != Time{} || observations_.in_review();
-  if (is_awaited && framework.back == Time{}) framework.back = now_;
+  if (is_awaited && framework.resubscribed == Time{}) framework.resubscribed = now_;
 }
 
 void Recorder::note_error(const Connection& to, std::string_view message) {
@@ -330,30 +332,30 @@ void Recorder::note_error(const Connection& to, std::string_view message) {
   if (attempt != nullptr && to.number < observations_.attempts.rbegin()->first &&
       kind == ErrorKind::Replaced)
     return;
-  observations_.error = {now_, story_word(message)};
-  note_course("the framework gets the error '" + observations_.error.text + "'");
+  observations_.error = {now_, printable_text(message)};
+  note_timeline("the framework gets the error '" + observations_.error.text + "'");
   if (framework != nullptr && kind == ErrorKind::NotFound) framework->removed = true;
 }
 
 void Recorder::note_update(FrameworkRecord& framework, const StatusUpdate& status, bool lost) {
   if (!status.uuid.valid() && !framework.tasks.contains(status.task)) return;
   TaskRecord& task = record_of(framework, status.task);
-  if (lost) return task.note({now_, TaskNote::What::NotTold, status.state});
-  if (task.told == status.state) {
+  if (lost) return task.note({now_, TaskNote::What::UpdateLost, status.state});
+  if (task.reported == status.state) {
     if (is_terminal(status.state)) observations_.repeated = {status.framework, status.task};
   } else {
-    if (now_ > observations_.prompted + kBurstSpan) observations_.calls_prompted = 0;
-    ++observations_.calls_prompted;
-    observations_.prompted = now_;
+    if (now_ > observations_.prompted_at + kBurstSpan) observations_.excused_calls = 0;
+    ++observations_.excused_calls;
+    observations_.prompted_at = now_;
     if (is_terminal(status.state)) {
       observations_.succeeded = status.state == TaskState::Finished;
-      observations_.set_back = observations_.set_back || !observations_.succeeded;
+      observations_.had_setback = observations_.had_setback || !observations_.succeeded;
     }
   }
   if (status.state == TaskState::Error && !observations_.invalid)
-    observations_.invalid = story_word(status.message.view());
+    observations_.invalid = printable_text(status.message.view());
   const TaskRecord::View before = task.view();
-  task.tell(status.state, now_);
+  task.set_reported(status.state, now_);
   note_view(task, before);
   if (!status.uuid.valid()) return;
 
@@ -367,11 +369,11 @@ void Recorder::note_end(const Connection& connection) {
   if (framework == nullptr || framework->connection != connection.number) return;
   framework->connection = 0;
   framework->disconnected = now_;
-  framework->cut = connection.cut;
+  framework->was_cut_off = connection.was_cut_off;
   framework->offers.clear();
 }
 
-void Recorder::note_truth(const FrameworkObserver::Task& which, TaskState state) {
+void Recorder::note_real_state(const FrameworkObserver::Task& which, TaskState state) {
   FrameworkRecord* const framework = find(which.framework);
   if (framework == nullptr) return;
   TaskRecord& task = record_of(*framework, which.id);
@@ -391,7 +393,7 @@ void Recorder::note_truth(const FrameworkObserver::Task& which, TaskState state)
     if (state == TaskState::Lost) ++figures.lost;
     task.copies.erase(copy);
     task.end = state;
-    task.note({now_, TaskNote::What::Is, state});
+    task.note({now_, TaskNote::What::StateChanged, state});
   }
   observations_.changed = now_;
   note_view(task, before);

@@ -22,10 +22,10 @@ class Recorder {
   void note_refusal(unsigned status, std::string_view why);
   void note_event(const Connection& to, const Body& event, bool lost);
   void note_end(const Connection& connection);
-  void note_truth(const FrameworkObserver::Task& which, TaskState state);
+  void note_real_state(const FrameworkObserver::Task& which, TaskState state);
   void note_fault(std::string_view what, std::string_view hostname);
-  void note_strike();
-  void note_course(std::string text);
+  void note_injection();
+  void note_timeline(std::string text);
 
  private:
   FrameworkRecord* find(FrameworkId id);
@@ -37,7 +37,7 @@ class Recorder {
   void note_declines(FrameworkRecord& framework, const std::vector<OfferId>& offers);
   void note_kill(FrameworkRecord& framework, const Text& id, bool lost);
   void note_teardown(FrameworkRecord& framework);
-  void note_questions(FrameworkRecord& framework, const Reconcile& call);
+  void note_reconcile(FrameworkRecord& framework, const Reconcile& call);
   void note_receipt(FrameworkRecord& framework, Receipt& receipt, Uuid uuid, AgentId agent);
   void note_subscription(const Connection& to, FrameworkId id, bool lost);
   void note_error(const Connection& to, std::string_view message);

@@ -20,18 +20,18 @@ std::string with_time(std::string time, const std::string& text) {
 std::string sentence_of(const TaskNote& note) {
   const std::string state(to_string(note.state));
   switch (note.what) {
-    case TaskNote::What::Told:
+    case TaskNote::What::Notified:
       return "the framework is told " + state +
              (note.times > 1 ? ", " + std::to_string(note.times) + " times" : "");
-    case TaskNote::What::NotTold:
+    case TaskNote::What::UpdateLost:
       return "the update " + state + " is lost in transit";
-    case TaskNote::What::Asked:
+    case TaskNote::What::Reconciled:
       return "the framework names the task in RECONCILE";
     case TaskNote::What::Killed:
       return "the framework calls KILL";
-    case TaskNote::What::NotKilled:
+    case TaskNote::What::KillLost:
       return "the framework calls KILL, but the call never reaches the master";
-    case TaskNote::What::Is:
+    case TaskNote::What::StateChanged:
       break;
   }
   if (note.state == TaskState::Lost) return "the task ends with its agent";
@@ -60,7 +60,7 @@ std::vector<std::string> in_order_of_time(const Observations& observations,
 
 }  // namespace
 
-std::string story_word(std::string_view text) {
+std::string printable_text(std::string_view text) {
   return without_controls(text.substr(0, kStoryWordBytesMax));
 }
 
@@ -71,8 +71,8 @@ std::string story_line(const Observations& observations, const StoryLine& line) 
                    line.text);
 }
 
-std::string truth_of(const TaskRecord& task) {
-  if (task.lives()) return "still runs on " + story_word(task.copies.front().host.view());
+std::string real_state_text(const TaskRecord& task) {
+  if (task.is_alive()) return "still runs on " + printable_text(task.copies.front().host.view());
   return task.end ? "has ended" : "has never started";
 }
 
@@ -81,14 +81,14 @@ std::vector<std::string> story_of(const Observations& observations, const Text& 
   std::vector<StoryLine> lines;
   if (task.launched != Time{}) {
     lines.push_back({task.launched,
-                     "the framework launches '" + story_word(id.view()) + "'" +
-                         (task.host.empty() ? "" : " on " + story_word(task.host.view())) +
+                     "the framework launches '" + printable_text(id.view()) + "'" +
+                         (task.host.empty() ? "" : " on " + printable_text(task.host.view())) +
                          (task.launch_lost ? ", but the call never reaches the master" : "") +
                          (task.launch_refused ? ", but the call is answered with an error" : "")});
   }
   for (const TaskNote& note : task.notes) lines.push_back({note.at, sentence_of(note)});
-  if ((task.view() != TaskRecord::View::True || task.was_given_up) && !task.receipt.due() &&
-      (!task.launch_lost || task.launch_unconnected)) {
+  if ((task.view() != TaskRecord::View::Accurate || task.was_believed_lost) &&
+      !task.receipt.due() && (!task.launch_lost || task.launch_unconnected)) {
     // Start one second early, because a fault that the launch has triggered is recorded just before
     // the launch.
     const Time from = task.launched - seconds(1);
@@ -98,7 +98,7 @@ std::vector<std::string> story_of(const Observations& observations, const Text& 
       add_nearest(own->second.list(), from, kTimeMax, task.wrong_since, 2, lines);
     }
   }
-  add_nearest(observations.course.list(), task.launched, kTimeMax, kTimeMax, 3, lines);
+  add_nearest(observations.timeline.list(), task.launched, kTimeMax, kTimeMax, 3, lines);
   std::vector<std::string> story = in_order_of_time(observations, std::move(lines));
   story.push_back(story_end(id, task));
   return story;
@@ -106,8 +106,9 @@ std::vector<std::string> story_of(const Observations& observations, const Text& 
 
 std::string story_end(const Text& id, const TaskRecord& task) {
   return with_time(
-      "now", "'" + story_word(id.view()) + "' " + truth_of(task) + "; the framework was " +
-                 (task.told ? "last told " + std::string(to_string(*task.told)) : "told nothing"));
+      "now",
+      "'" + printable_text(id.view()) + "' " + real_state_text(task) + "; the framework was " +
+          (task.reported ? "last told " + std::string(to_string(*task.reported)) : "told nothing"));
 }
 
 std::vector<std::string> story_until(const Observations& observations, Time moment) {
@@ -118,7 +119,7 @@ std::vector<std::string> story_until(const Observations& observations, Time mome
   std::vector<StoryLine> lines;
   add_nearest(observations.faults.list(), {}, moment, moment, 3, lines);
   add_nearest(std::move(of_agents), {}, moment, moment, 2, lines);
-  add_nearest(observations.course.list(), {}, kTimeMax, kTimeMax, 4, lines);
+  add_nearest(observations.timeline.list(), {}, kTimeMax, kTimeMax, 4, lines);
   if (observations.failed() && observations.last_event.at > observations.exited - seconds(2))
     lines.push_back(observations.last_event);
   if (observations.refusal.at > observations.attempted) lines.push_back(observations.refusal);

@@ -12,10 +12,10 @@ namespace meseta::harness {
 
 // Makes text from a framework safe to print within a line: truncates it to 255 bytes and replaces
 // control characters with `?`.
-[[nodiscard]] std::string story_word(std::string_view text);
+[[nodiscard]] std::string printable_text(std::string_view text);
 [[nodiscard]] std::string story_line(const Observations& observations, const StoryLine& line);
 // Returns a phrase for the task's real state, such as `still runs on a-1`.
-[[nodiscard]] std::string truth_of(const TaskRecord& task);
+[[nodiscard]] std::string real_state_text(const TaskRecord& task);
 
 [[nodiscard]] std::vector<std::string> story_of(const Observations& observations, const Text& id,
                                                 const TaskRecord& task);

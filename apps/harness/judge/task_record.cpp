@@ -6,12 +6,12 @@ namespace {
 
 constexpr std::size_t kTaskNotesMax = 4;
 
-bool says_alive(TaskState state) {
+bool is_alive_state(TaskState state) {
   return !is_terminal(state) && state != TaskState::Unreachable && state != TaskState::Unknown;
 }
 
-bool says_lost(TaskState state) {
-  return !says_alive(state) && state != TaskState::Finished && state != TaskState::Failed &&
+bool is_lost_state(TaskState state) {
+  return !is_alive_state(state) && state != TaskState::Finished && state != TaskState::Failed &&
          state != TaskState::Killed && state != TaskState::Error;
 }
 
@@ -35,20 +35,22 @@ bool Receipt::acknowledge(Uuid id, AgentId to, Time now) {
 // Compares what the framework was told with the task's real state. It does not matter which
 // terminal state was reported, because a kill can race with the task's own exit.
 TaskRecord::View TaskRecord::view() const {
-  if (launched == Time{}) return View::True;
-  if (!told) return View::Untold;
-  if (lives()) return says_lost(*told) ? View::GivenUp : View::True;
-  return says_alive(*told) ? View::Outdated : View::True;
+  if (launched == Time{}) return View::Accurate;
+  if (!reported) return View::Unreported;
+  if (is_alive()) return is_lost_state(*reported) ? View::BelievedLost : View::Accurate;
+  return is_alive_state(*reported) ? View::Outdated : View::Accurate;
 }
 
-bool TaskRecord::awaited() const { return launched != Time{} && (!told || says_alive(*told)); }
+bool TaskRecord::is_awaited() const {
+  return launched != Time{} && (!reported || is_alive_state(*reported));
+}
 
-void TaskRecord::tell(TaskState state, Time now) {
-  note({now, TaskNote::What::Told, state});
-  told_at = now;
+void TaskRecord::set_reported(TaskState state, Time now) {
+  note({now, TaskNote::What::Notified, state});
+  reported_at = now;
   // If the framework already knows that the task has ended, a stale update does not change that.
-  if (told && is_terminal(*told) && !lives() && says_alive(state)) return;
-  told = state;
+  if (reported && is_terminal(*reported) && !is_alive() && is_alive_state(state)) return;
+  reported = state;
 }
 
 void TaskRecord::note(TaskNote next) {

@@ -33,9 +33,16 @@ struct Receipt {
 };
 
 struct TaskNote {
-  enum class What : std::uint8_t { Told, NotTold, Is, Asked, Killed, NotKilled };
+  enum class What : std::uint8_t {
+    Notified,
+    UpdateLost,
+    StateChanged,
+    Reconciled,
+    Killed,
+    KillLost
+  };
   Time at;
-  What what = What::Told;
+  What what = What::Notified;
   TaskState state = TaskState::Staging;
   std::uint32_t times = 1;  // How many times this event occurred in a row.
 };
@@ -47,11 +54,11 @@ struct TaskRecord {
     bool running = false;
   };
   enum class View : std::uint8_t {
-    True,
-    Untold,
+    Accurate,
+    Unreported,
     Outdated,  // The framework was told that the task is alive, but the task has ended.
     // The framework was told that the task is lost or unreachable, but the task still runs.
-    GivenUp,
+    BelievedLost,
   };
 
   Text host;
@@ -63,23 +70,23 @@ struct TaskRecord {
   bool launch_refused = false;
   bool kill_asked = false;
   bool kill_arrived = false;
-  bool was_given_up = false;
+  bool was_believed_lost = false;
   // The terminal state of the copy that ended last, if any has ended.
   std::optional<TaskState> end;
-  std::optional<TaskState> told;
-  Time told_at;
+  std::optional<TaskState> reported;
+  Time reported_at;
   Time asked_at;  // The last time at which the framework named this task in RECONCILE.
   Time wrong_since;
   std::vector<Copy> copies;  // The copies of the task that have not ended.
   Receipt receipt;
   std::vector<TaskNote> notes;  // The task's most recent events, for its story.
 
-  [[nodiscard]] bool lives() const { return !copies.empty(); }
+  [[nodiscard]] bool is_alive() const { return !copies.empty(); }
   [[nodiscard]] View view() const;
   // Returns true if the framework has launched the task and has not been told that it has ended or
   // is lost.
-  [[nodiscard]] bool awaited() const;
-  void tell(TaskState state, Time now);
+  [[nodiscard]] bool is_awaited() const;
+  void set_reported(TaskState state, Time now);
   void note(TaskNote next);
 };
 

@@ -24,7 +24,7 @@ class FrameworkObserver {
     bool v0 = false;
     // Set when the connection ends. True if the cluster or a fault ended it, rather than the
     // framework.
-    bool cut = false;
+    bool was_cut_off = false;
   };
   // What happened to a call or an event. Refused means that a v1 ACCEPT call got an error status,
   // so the framework knows that the call had no effect.
@@ -42,20 +42,20 @@ class FrameworkObserver {
 
   // Called for each call that the framework makes, including SUBSCRIBE. Refused calls are reported
   // here only if they are ACCEPT calls.
-  virtual void called(const Connection& /*from*/, const Body& /*call*/, Fate /*fate*/) {}
+  virtual void on_call(const Connection& /*from*/, const Body& /*call*/, Fate /*fate*/) {}
   // Called when a request to the scheduler API gets a status other than 200 or 202.
-  virtual void refused(unsigned /*status*/, std::string_view /*why*/) {}
-  virtual void told(const Connection& /*to*/, const Body& /*event*/, Fate /*fate*/) {}
-  virtual void disconnected(const Connection& /*connection*/) {}
+  virtual void on_refusal(unsigned /*status*/, std::string_view /*why*/) {}
+  virtual void on_event(const Connection& /*to*/, const Body& /*event*/, Fate /*fate*/) {}
+  virtual void on_disconnect(const Connection& /*connection*/) {}
 
   // Called when the real state of a task changes on its machine, whether or not the agent or master
   // knows. Staging means that the task was launched. Lost means that it ended together with its
   // machine or agent, and that no update reports this.
-  virtual void task_is(const Task& /*task*/, TaskState /*state*/) {}
+  virtual void on_task_state(const Task& /*task*/, TaskState /*state*/) {}
 
   // Called when a fault begins or heals. `what` is a short sentence. `hostname` is the agent that
   // the fault hits, or empty if it hits no single agent.
-  virtual void happened(std::string_view /*what*/, std::string_view /*hostname*/) {}
+  virtual void on_fault(std::string_view /*what*/, std::string_view /*hostname*/) {}
 };
 
 }  // namespace meseta::harness

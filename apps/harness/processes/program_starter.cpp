@@ -137,9 +137,10 @@ std::optional<ProgramStarter::Command> receive_command(int socket) {
   close(STDIN_FILENO);
   open("/dev/null", O_RDONLY);
   for (std::uint64_t number = 1;; ++number) {
-    const Descriptor its = receive_descriptor(kSocket);
-    if (its.get() < 0) break;
-    if (fork() == 0) supervise_program(its.get(), folder + "/executor-" + std::to_string(number));
+    const Descriptor connection = receive_descriptor(kSocket);
+    if (connection.get() < 0) break;
+    if (fork() == 0)
+      supervise_program(connection.get(), folder + "/executor-" + std::to_string(number));
   }
   wait(nullptr);  // Because SIGCHLD is ignored, wait() returns only when all children have exited.
   _exit(0);
@@ -168,23 +169,23 @@ std::optional<int> StartedProgram::take_exit() const {
 
 Result<std::unique_ptr<ProgramStarter>> ProgramStarter::make(const std::string& folder,
                                                              int output) {
-  auto [own, its] = connected_sockets();
+  auto [own, peer] = connected_sockets();
   const int pid = own.get() < 0 ? -1 : fork();
   if (pid < 0) return refuse_program();
   if (pid == 0) {
     close(own.get());
-    become_starter(its.get(), folder, output);
+    become_starter(peer.get(), folder, output);
   }
   return std::unique_ptr<ProgramStarter>(new ProgramStarter(std::move(own), pid));
 }
 
 ProgramStarter::~ProgramStarter() {
   if (socket_.get() < 0) return;
-  let_go();
+  release();
   waitpid(pid_, nullptr, 0);
 }
 
-void ProgramStarter::let_go() { socket_ = Descriptor(); }
+void ProgramStarter::release() { socket_ = Descriptor(); }
 
 Result<StartedProgram> ProgramStarter::start(const Command& command) const {
   std::string texts;
@@ -196,9 +197,9 @@ Result<StartedProgram> ProgramStarter::start(const Command& command) const {
   for (const std::string& variable : command.variables) add(variable);
   const CommandHead head{command.arguments.size(), texts.size()};
   texts.insert(0, reinterpret_cast<const char*>(&head), sizeof head);
-  auto [own, its] = connected_sockets();
-  if (own.get() < 0 || !send_descriptor(socket_.get(), its.get())) return refuse_program();
-  its = Descriptor();
+  auto [own, peer] = connected_sockets();
+  if (own.get() < 0 || !send_descriptor(socket_.get(), peer.get())) return refuse_program();
+  peer = Descriptor();
   if (send(own.get(), texts.data(), texts.size(), MSG_NOSIGNAL) < std::ssize(texts))
     return refuse_program();
   return StartedProgram(std::move(own));

@@ -59,7 +59,7 @@ class ProgramStarter {
   [[nodiscard]] int pid() const { return pid_; }
   // Call this in the parent after a fork, to leave the starter to the child process. The parent
   // must later kill the starter as one of its descendants.
-  void let_go();
+  void release();
 
  private:
   ProgramStarter(Descriptor socket, int pid) : socket_(std::move(socket)), pid_(pid) {}

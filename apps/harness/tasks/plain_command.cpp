@@ -58,7 +58,7 @@ std::optional<Duration> sleep_span(std::string_view word) {
   }
   const Duration thousandth = unit / 1'000;
   const auto count = parse_quantity(word);
-  if (!count || count->milli > PlainCommand::kRunsMax / thousandth) return std::nullopt;
+  if (!count || count->milli > PlainCommand::kRunTimeMax / thousandth) return std::nullopt;
   return thousandth * count->milli;
 }
 
@@ -83,8 +83,8 @@ bool add_shell_command(std::string_view program, std::string_view arguments, Pla
   }
   const auto span = program == "sleep" ? sleep_span(argument) : std::nullopt;
   if (!span) return false;
-  to = {.runs = to.runs + *span, .exit_code = 0};
-  return to.runs <= PlainCommand::kRunsMax;
+  to = {.run_time = to.run_time + *span, .exit_code = 0};
+  return to.run_time <= PlainCommand::kRunTimeMax;
 }
 
 }  // namespace

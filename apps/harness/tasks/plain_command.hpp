@@ -11,15 +11,15 @@
 namespace meseta::harness {
 
 struct PlainCommand {
-  static constexpr Duration kRunsMax = days(3'650);
+  static constexpr Duration kRunTimeMax = days(3'650);
 
-  Duration runs;
+  Duration run_time;
   int exit_code = 0;
 };
 
 // Predicts the running time and exit code of a shell command. Returns nothing if the command uses
 // anything other than `sleep`, `true`, `false`, `exit` and `echo`, or if it runs longer than
-// kRunsMax.
+// kRunTimeMax.
 [[nodiscard]] std::optional<PlainCommand> read_plain_command(std::string_view line);
 
 }  // namespace meseta::harness

@@ -10,7 +10,7 @@ namespace meseta::harness {
 
 namespace {
 
-constexpr Site kPlayedContainer{"played.container"};
+constexpr Site kContainerSite{"played.container"};
 
 PlacedTask key_of_executor(const PlacedTask& key, const TaskInfo& task) {
   return {key.place, {key.id.framework, task.executor->name}};
@@ -18,22 +18,22 @@ PlacedTask key_of_executor(const PlacedTask& key, const TaskInfo& task) {
 
 }  // namespace
 
-std::string PlayedContainers::new_id() {
+std::string SimulatedContainers::new_id() {
   ++ids_;
   std::array<char, 33> digits{};
   static_cast<void>(std::snprintf(digits.data(), digits.size(), "%016" PRIx64 "%016" PRIx64,
-                                  choices_.choose(kPlayedContainer, 0, ids_),
-                                  choices_.choose(kPlayedContainer, 1, ids_)));
+                                  choices_.choose(kContainerSite, 0, ids_),
+                                  choices_.choose(kContainerSite, 1, ids_)));
   std::string id = digits.data();
   for (const std::size_t dash : {8U, 13U, 18U, 23U}) id.insert(dash, 1, '-');
   return id;
 }
 
-std::string PlayedContainers::new_address() {
+std::string SimulatedContainers::new_address() {
   return address_text(kFirstContainerAddress + ++addresses_ % kContainerAddresses);
 }
 
-api::ContainerFacts PlayedContainers::make(const api::Container& wanted, std::uint32_t agent) {
+api::ContainerFacts SimulatedContainers::make(const api::Container& wanted, std::uint32_t agent) {
   api::ContainerFacts facts{.container = new_id()};
   for (const api::Container::Network& network : wanted.networks) {
     facts.networks.push_back({network.info, {new_address()}});
@@ -46,12 +46,12 @@ api::ContainerFacts PlayedContainers::make(const api::Container& wanted, std::ui
   return facts;
 }
 
-void PlayedContainers::begin(const PlacedTask& key, const TaskInfo& task,
-                             const api::Container& wanted, std::uint32_t agent) {
+void SimulatedContainers::begin(const PlacedTask& key, const TaskInfo& task,
+                                const api::Container& wanted, std::uint32_t agent) {
   api::ContainerFacts facts = make(wanted, agent);
   facts.executor = (task.executor ? task.executor->name : task.name).str();
   if (task.executor) {
-    OfExecutor& executor = executors_[key_of_executor(key, task)];
+    ExecutorContainer& executor = executors_[key_of_executor(key, task)];
     if (executor.users++ == 0) executor.facts = facts;
     if (task.executor->custom) {
       facts = executor.facts;
@@ -64,7 +64,7 @@ void PlayedContainers::begin(const PlacedTask& key, const TaskInfo& task,
   tasks_[key] = {.details = make_ref(StatusDetails{.known = api::with_container({}, facts)})};
 }
 
-void PlayedContainers::end(const PlacedTask& key, const TaskInfo& task) {
+void SimulatedContainers::end(const PlacedTask& key, const TaskInfo& task) {
   if (task.executor) {
     const PlacedTask executor = key_of_executor(key, task);
     if (--executors_[executor].users == 0) executors_.erase(executor);

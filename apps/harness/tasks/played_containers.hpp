@@ -1,4 +1,4 @@
-// PlayedContainers generates the container ids and IP addresses of simulated tasks. A real agent
+// SimulatedContainers generates the container ids and IP addresses of simulated tasks. A real agent
 // adds this information to each status update.
 //
 // An agent may resend updates of tasks that have ended, so the containers of the last kEndedMax
@@ -31,11 +31,11 @@ struct PlacedTask {
   };
 };
 
-class PlayedContainers {
+class SimulatedContainers {
  public:
   static constexpr std::size_t kEndedMax = 50'000;
 
-  struct Known {
+  struct Container {
     // Status details that contain only the container's id and addresses.
     Ref<StatusDetails> details;
     Text health_failure;  // The message of the latest health check that failed.
@@ -44,7 +44,7 @@ class PlayedContainers {
     std::uint64_t end = 0;
   };
 
-  explicit PlayedContainers(const Choices& choices) : choices_(choices) {}
+  explicit SimulatedContainers(const Choices& choices) : choices_(choices) {}
 
   // Creates the container of a task. The process of a custom executor also counts as a task, and
   // must be passed to begin() before the tasks that it runs.
@@ -52,10 +52,10 @@ class PlayedContainers {
              std::uint32_t agent);
   void end(const PlacedTask& key, const TaskInfo& task);
 
-  [[nodiscard]] Known* find(const PlacedTask& key) { return tasks_.find(key); }
+  [[nodiscard]] Container* find(const PlacedTask& key) { return tasks_.find(key); }
 
  private:
-  struct OfExecutor {
+  struct ExecutorContainer {
     api::ContainerFacts facts;
     std::size_t users = 0;
   };
@@ -69,8 +69,8 @@ class PlayedContainers {
   [[nodiscard]] std::string new_address();
 
   Choices choices_;
-  Lookup<PlacedTask, Known, PlacedTask::Hash> tasks_;
-  Lookup<PlacedTask, OfExecutor, PlacedTask::Hash> executors_;
+  Lookup<PlacedTask, Container, PlacedTask::Hash> tasks_;
+  Lookup<PlacedTask, ExecutorContainer, PlacedTask::Hash> executors_;
   std::deque<Ended> ended_;
   std::uint64_t ends_ = 0;
   std::uint64_t ids_ = 0;

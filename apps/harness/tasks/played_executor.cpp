@@ -9,9 +9,9 @@
 
 namespace meseta::harness {
 
-NodeId PlayedExecutors::begin(const RunTask& run, std::uint32_t /*agent*/, Machines& /*host*/) {
+NodeId SimulatedExecutors::begin(const RunTask& run, std::uint32_t /*agent*/, Machines& /*host*/) {
   if (unused_.empty()) {
-    auto fresh = std::make_unique<PlayedExecutor>(loop_, externals_, rules_, unused_);
+    auto fresh = std::make_unique<SimulatedExecutor>(loop_, externals_, rules_, unused_);
     unused_.push_back(fresh->node());
     all_.insert(unused_.back(), std::move(fresh));
   }
@@ -21,17 +21,17 @@ NodeId PlayedExecutors::begin(const RunTask& run, std::uint32_t /*agent*/, Machi
   return node;
 }
 
-PlayedExecutor::PlayedExecutor(Loop& loop, const ExternalFrameworks& externals,
-                               const TaskRules& rules, std::vector<NodeId>& unused)
+SimulatedExecutor::SimulatedExecutor(Loop& loop, const ExternalFrameworks& externals,
+                                     const TaskRules& rules, std::vector<NodeId>& unused)
     : node_(loop.add(*this)), externals_(externals), rules_(rules), unused_(unused) {}
 
-void PlayedExecutor::begin(FrameworkId framework, const Text& name) {
+void SimulatedExecutor::begin(FrameworkId framework, const Text& name) {
   framework_ = framework;
   name_ = name;
   process_ = process_name(name);
 }
 
-void PlayedExecutor::handle(const Event& event, Time now, Outbox& out) {
+void SimulatedExecutor::handle(const Event& event, Time now, Outbox& out) {
   if (event.session.valid() && event.session != session_) return;
   if (event.body.is<TaskEnded>() && event.as<TaskEnded>().task == process_) return forget_all(out);
   dispatch(event, {now, out});
@@ -40,7 +40,7 @@ void PlayedExecutor::handle(const Event& event, Time now, Outbox& out) {
   if (unacknowledged_.empty()) out.arm(Idle, 0, now + externals_.stretch(kIdleMax));
 }
 
-void PlayedExecutor::dispatch(const Event& event, const Turn& turn) {
+void SimulatedExecutor::dispatch(const Event& event, const Turn& turn) {
   switch (event.kind()) {
     case kind_of<SessionOpened>:
       return subscribe(event.as<SessionOpened>().session, turn.out);
@@ -70,7 +70,7 @@ void PlayedExecutor::dispatch(const Event& event, const Turn& turn) {
   }
 }
 
-void PlayedExecutor::subscribe(SessionId session, Outbox& out) {
+void SimulatedExecutor::subscribe(SessionId session, Outbox& out) {
   session_ = session;
   SubscribeExecutor message{.framework = framework_, .executor = name_};
   for (const auto& [name, number] : numbers_) message.tasks.push_back(name);
@@ -78,14 +78,14 @@ void PlayedExecutor::subscribe(SessionId session, Outbox& out) {
   out.send(session_, std::move(message));
 }
 
-void PlayedExecutor::launch(const Ref<TaskInfo>& info, const Turn& turn) {
+void SimulatedExecutor::launch(const Ref<TaskInfo>& info, const Turn& turn) {
   if (exiting_ || !numbers_.emplace(info->name, ++launches_).second) return;
   Task& task = tasks_[launches_] = {.info = info, .sends = rules_.sends_of(*info)};
   send(task, {.state = TaskState::Starting}, turn);
   turn.out.launch({.framework = framework_, .task = info});
 }
 
-void PlayedExecutor::kill(const Text& name, const Turn& turn) {
+void SimulatedExecutor::kill(const Text& name, const Turn& turn) {
   const auto number = numbers_.find(name);
   if (number == numbers_.end()) return;
   Task& task = tasks_.at(number->second);
@@ -95,7 +95,7 @@ void PlayedExecutor::kill(const Text& name, const Turn& turn) {
   turn.out.kill(framework_, name, {});
 }
 
-void PlayedExecutor::on_started(const TaskStarted& report, const Turn& turn) {
+void SimulatedExecutor::on_started(const TaskStarted& report, const Turn& turn) {
   const Number number = numbers_.at(report.task);
   Task& task = tasks_.at(number);
   if (task.killed) return;
@@ -104,25 +104,25 @@ void PlayedExecutor::on_started(const TaskStarted& report, const Turn& turn) {
   supervisor_.begin(number, {.framework = framework_, .task = task.info}, turn.now, turn.out);
 }
 
-void PlayedExecutor::on_checked(const TaskChecked& report, const Turn& turn) {
+void SimulatedExecutor::on_checked(const TaskChecked& report, const Turn& turn) {
   const Number number = numbers_.at(report.task);
-  const auto news = supervisor_.hear(number, report, turn.now, turn.out);
-  if (!news) return;
+  const auto change = supervisor_.hear(number, report, turn.now, turn.out);
+  if (!change) return;
   Task& task = tasks_.at(number);
-  task.details = news->details;
-  task.unhealthy = news->hopeless;
-  send(task, {.state = TaskState::Running, .reason = news->reason}, turn);
+  task.details = change->details;
+  task.unhealthy = change->hopeless;
+  send(task, {.state = TaskState::Running, .reason = change->reason}, turn);
   if (task.unhealthy) kill(report.task, turn);
 }
 
-void PlayedExecutor::on_ended(const TaskEnded& report, const Turn& turn) {
+void SimulatedExecutor::on_ended(const TaskEnded& report, const Turn& turn) {
   const Number number = numbers_.at(report.task);
   Task task = std::move(tasks_.at(number));
   numbers_.erase(report.task);
   tasks_.erase(number);
   supervisor_.end(number, turn.out);
-  if (const Ref<Supervision>& terms = task.info->supervision) {
-    task.details = details_of(*terms, task.unhealthy ? std::optional(false) : std::nullopt);
+  if (const Ref<Supervision>& supervision = task.info->supervision) {
+    task.details = details_of(*supervision, task.unhealthy ? std::optional(false) : std::nullopt);
   }
   const bool overdue = task.overdue && report.state == TaskState::Killed;
   const bool explained = task.unhealthy || report.reason != StatusReason::None;
@@ -132,18 +132,18 @@ void PlayedExecutor::on_ended(const TaskEnded& report, const Turn& turn) {
         .message = explained ? report.message : Text()},
        turn);
   if (!task.info->group || report.state == TaskState::Finished) return;
-  for (const auto& [its_number, other] : tasks_) {
+  for (const auto& [executor_number, other] : tasks_) {
     if (other.info->group == task.info->group) kill(other.info->name, turn);
   }
 }
 
-void PlayedExecutor::on_acknowledged(const ExecutorAcknowledged& message) {
+void SimulatedExecutor::on_acknowledged(const ExecutorAcknowledged& message) {
   unacknowledged_.erase(message.said);
   const auto number = numbers_.find(message.task);
   if (number != numbers_.end()) supervisor_.acknowledged(number->second);
 }
 
-void PlayedExecutor::on_alarm(const Alarm& alarm, const Turn& turn) {
+void SimulatedExecutor::on_alarm(const Alarm& alarm, const Turn& turn) {
   const auto number = static_cast<Number>(alarm.owner);
   if (alarm.kind == Idle) {
     exiting_ |= tasks_.empty() && unacknowledged_.empty();
@@ -157,7 +157,7 @@ void PlayedExecutor::on_alarm(const Alarm& alarm, const Turn& turn) {
   }
 }
 
-void PlayedExecutor::send(Task& task, ExecutorUpdate update, const Turn& turn) {
+void SimulatedExecutor::send(Task& task, ExecutorUpdate update, const Turn& turn) {
   StatusDetails details = task.details ? *task.details : StatusDetails();
   const auto sends = std::ranges::find(task.sends, update.state, &ExecutorSends::state);
   if (sends != task.sends.end()) {
@@ -178,7 +178,7 @@ void PlayedExecutor::send(Task& task, ExecutorUpdate update, const Turn& turn) {
   turn.out.send(session_, std::move(update));
 }
 
-void PlayedExecutor::forget_all(Outbox& out) {
+void SimulatedExecutor::forget_all(Outbox& out) {
   for (const auto& [number, task] : tasks_) supervisor_.end(number, out);
   out.disarm(Idle, 0);
   tasks_.clear();

@@ -1,7 +1,8 @@
-// PlayedExecutor is a component that simulates a custom executor. It speaks the executor protocol
-// with the engine's Agent, and asks the launcher to run its tasks.
+// SimulatedExecutor is a component that simulates a custom executor. It speaks the executor
+// protocol with the engine's Agent, and asks the launcher to run its tasks.
 //
-//     agent --LaunchTasks, KillTask, ShutdownExecutor--> PlayedExecutor --launch, kill--> launcher
+//     agent --LaunchTasks, KillTask, ShutdownExecutor--> SimulatedExecutor --launch, kill-->
+//     launcher
 //           <--SubscribeExecutor, ExecutorUpdate--------                <--started, ended--
 //
 // Its updates contain only the fields that the scenario's task rules specify, and the results of
@@ -23,7 +24,7 @@
 
 namespace meseta::harness {
 
-class PlayedExecutor final : public Component {
+class SimulatedExecutor final : public Component {
  public:
   // An executor exits after it has had no task for this long in real time, which frees its
   // resources.
@@ -31,8 +32,8 @@ class PlayedExecutor final : public Component {
 
   // Whenever the executor's process ends, the component adds its node to `unused` so that it can be
   // reused.
-  PlayedExecutor(Loop& loop, const ExternalFrameworks& externals, const TaskRules& rules,
-                 std::vector<NodeId>& unused);
+  SimulatedExecutor(Loop& loop, const ExternalFrameworks& externals, const TaskRules& rules,
+                    std::vector<NodeId>& unused);
 
   void begin(FrameworkId framework, const Text& name);
   void handle(const Event& event, Time now, Outbox& out) override;
@@ -87,9 +88,9 @@ class PlayedExecutor final : public Component {
 
 // The pool of simulated executors. A Loop never frees a node, so the component of an executor that
 // has ended is reused for the next executor.
-class PlayedExecutors final : public Executors {
+class SimulatedExecutors final : public Executors {
  public:
-  PlayedExecutors(Loop& loop, const ExternalFrameworks& externals, const TaskRules& rules)
+  SimulatedExecutors(Loop& loop, const ExternalFrameworks& externals, const TaskRules& rules)
       : loop_(loop), externals_(externals), rules_(rules) {}
 
   NodeId begin(const RunTask& run, std::uint32_t agent, Machines& host) override;
@@ -100,7 +101,7 @@ class PlayedExecutors final : public Executors {
   const ExternalFrameworks& externals_;
   const TaskRules& rules_;
   std::vector<NodeId> unused_;
-  Lookup<NodeId, std::unique_ptr<PlayedExecutor>> all_;
+  Lookup<NodeId, std::unique_ptr<SimulatedExecutor>> all_;
 };
 
 }  // namespace meseta::harness

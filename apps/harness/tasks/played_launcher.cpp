@@ -12,13 +12,13 @@ namespace meseta::harness {
 
 namespace {
 
-constexpr Site kPlayedLaunchFails{"played.launch_fails"};
-constexpr Site kPlayedKill{"played.kill"};
+constexpr Site kLaunchFailureSite{"played.launch_fails"};
+constexpr Site kKillSite{"played.kill"};
 
 }  // namespace
 
-PlayedLauncher::PlayedLauncher(const PlayedTasks::Ground& ground, TaskRules rules,
-                               const Choices& choices, FrameworkObserver* framework_observer)
+SimulatedLauncher::SimulatedLauncher(const SimulatedTasks::Context& ground, TaskRules rules,
+                                     const Choices& choices, FrameworkObserver* framework_observer)
     : world_(ground.world),
       loop_(ground.loop),
       host_(ground.launcher),
@@ -27,34 +27,34 @@ PlayedLauncher::PlayedLauncher(const PlayedTasks::Ground& ground, TaskRules rule
       choices_(choices),
       framework_observer_(framework_observer),
       containers_(choices),
-      played_executors_(ground.loop, ground.externals, rules_),
-      executors_(ground.real_executors != nullptr ? *ground.real_executors : played_executors_),
+      simulated_executors_(ground.loop, ground.externals, rules_),
+      executors_(ground.real_executors != nullptr ? *ground.real_executors : simulated_executors_),
       first_agent_(world_.cast().count(Boot::Role::Master)),
       machines_(world_.cast().count(Boot::Role::Agent)) {
   host_.set_guest(this);
 }
 
-PlayedLauncher::~PlayedLauncher() { host_.set_guest(nullptr); }
+SimulatedLauncher::~SimulatedLauncher() { host_.set_guest(nullptr); }
 
 // Returns the machine of the agent or executor `from`. Returns nothing for an executor that has
 // ended, which may still be handling events that were in transit.
-std::optional<Place> PlayedLauncher::place_of(NodeId from) const {
+std::optional<Place> SimulatedLauncher::place_of(NodeId from) const {
   if (!executors_.has(from)) return host_.place_of(from);
   const Place* const place = executor_places_.find(from);
   return place == nullptr ? std::nullopt : std::optional(*place);
 }
 
-Slot PlayedLauncher::find(const PlacedTask& key) const {
+Slot SimulatedLauncher::find(const PlacedTask& key) const {
   const Slot* const slot = slots_.find(key);
   return slot == nullptr ? kNoSlot : *slot;
 }
 
-Slot PlayedLauncher::find(NodeId from, FrameworkId framework, const Text& task) const {
+Slot SimulatedLauncher::find(NodeId from, FrameworkId framework, const Text& task) const {
   const auto place = place_of(from);
   return place ? find({*place, {framework, task}}) : kNoSlot;
 }
 
-bool PlayedLauncher::launch(NodeId from, const RunTask& run) {
+bool SimulatedLauncher::launch(NodeId from, const RunTask& run) {
   const TaskInfo& task = *run.task;
   const bool by_executor = executors_.has(from);
   const bool is_executor = !by_executor && task.executor && task.executor->custom;
@@ -63,53 +63,54 @@ bool PlayedLauncher::launch(NodeId from, const RunTask& run) {
   const auto place = place_of(from);
   if (!words || !place) return by_executor;
 
-  const bool is_real = by_executor && &executors_ != &played_executors_;
+  const bool is_real = by_executor && &executors_ != &simulated_executors_;
   const Slot slot =
       admit(from, *place, run,
-            is_executor || is_real ? rules_.default_play() : rules_.play_of(task, *words));
+            is_executor || is_real ? rules_.default_behavior() : rules_.behavior_of(task, *words));
   Process& process = processes_[slot];
   process.is_real = is_real;
   if (is_executor) {
     process.executor = executors_.begin(run, place->value - first_agent_, *this);
     executor_places_.insert(process.executor, *place);
   }
-  testify(process, TaskState::Staging);
+  notify_observer(process, TaskState::Staging);
   if (const auto ready = prepare(process, run, *std::move(words)); !ready) {
     process.refusal = Text(ready.error().message);
   } else if (is_real) {
     return true;
-  } else if (befalls(*place, Trouble::FailLaunches, kPlayedLaunchFails, launches_)) {
+  } else if (fault_occurs(*place, Trouble::FailLaunches, kLaunchFailureSite, launches_)) {
     process.refusal = Text("the fault fail_launches has hit the container");
   }
-  if (!machine(*place).order.awaited_by(process.key.id)) let_start(slot);
+  if (!machine(*place).order.awaited_by(process.key.id)) schedule_start(slot);
   if (task.group && !by_executor && task.name == task.group->tasks.back()) end_steps(process);
   return true;
 }
 
-Slot PlayedLauncher::admit(NodeId from, Place place, const RunTask& run, const TaskPlay& play) {
+Slot SimulatedLauncher::admit(NodeId from, Place place, const RunTask& run,
+                              const TaskBehavior& play) {
   const PlacedTask key{place, {run.framework, run.task->name}};
   if (const Slot orphan = find(key); orphan != kNoSlot) release(orphan);
   const Slot slot = processes_.make({.key = key,
                                      .info = run.task,
-                                     .play = play,
+                                     .behavior = play,
                                      .owner = from,
                                      .launched = world_.now(),
                                      .generation = ++launches_,
-                                     .outlives = run.checkpoint});
+                                     .outlives_agent = run.checkpoint});
   slots_.insert(key, slot);
-  Machine& its = machine(place);
-  if (!its.info) its.info = world_.cast().agent(place.value - first_agent_);
-  its.processes.add({slot, launches_}, lives());
+  Machine& agent_machine = machine(place);
+  if (!agent_machine.info) agent_machine.info = world_.cast().agent(place.value - first_agent_);
+  agent_machine.processes.add({slot, launches_}, live_filter());
   return slot;
 }
 
 // Creates the task's container. Returns an error for a task that any real agent would refuse to
 // start.
-Result<void> PlayedLauncher::prepare(const Process& process, const RunTask& run,
-                                     api::TaskWords words) {
+Result<void> SimulatedLauncher::prepare(const Process& process, const RunTask& run,
+                                        api::TaskWords words) {
   const TaskInfo& task = *run.task;
   const bool by_executor = executors_.has(process.owner);
-  Machine& its = machine(process.key.place);
+  Machine& agent_machine = machine(process.key.place);
   ContainerConfig container;
   if (!by_executor && (words.has_container || task.group)) container.spec = api::container_of(task);
   containers_.begin(process.key, task, container.spec, process.key.place.value - first_agent_);
@@ -121,12 +122,12 @@ Result<void> PlayedLauncher::prepare(const Process& process, const RunTask& run,
   TRY(terms);
   if (!container.spec.problem.empty()) return refuse(container.spec.problem);
   TRY(api::fields::UnmetFields(task).check());
-  return task.group ? its.order.add_task(run, *terms) : Result<void>();
+  return task.group ? agent_machine.order.add_task(run, *terms) : Result<void>();
 }
 
 // Gives a short running time to each task in `member`'s group that another task waits for. Such a
 // task is meant to finish, so it must not run forever by default.
-void PlayedLauncher::end_steps(const Process& member) {
+void SimulatedLauncher::end_steps(const Process& member) {
   const auto slot_of = [&](const Text& name) {
     return find({member.key.place, {member.key.id.framework, name}});
   };
@@ -136,24 +137,24 @@ void PlayedLauncher::end_steps(const Process& member) {
     for (const auto& [key, value] : api::labels_of_task(*processes_[waiting].info)) {
       const Slot step = key == api::kAfterLabel ? slot_of(Text(value)) : kNoSlot;
       if (step == kNoSlot) continue;
-      TaskPlay& play = processes_[step].play;
-      if (play.by_rule || play.runs) continue;
-      play.runs = TaskPlay::kBrief;
+      TaskBehavior& play = processes_[step].behavior;
+      if (play.by_rule || play.run_time) continue;
+      play.run_time = TaskBehavior::kDefaultRunTime;
       schedule(step);
     }
   }
 }
 
-bool PlayedLauncher::check(NodeId from, const RunTask& run, CheckPurpose purpose) {
+bool SimulatedLauncher::check(NodeId from, const RunTask& run, CheckPurpose purpose) {
   const TaskInfo& task = *run.task;
   const Slot slot = find(from, run.framework, task.name);
   if (slot == kNoSlot) return executors_.has(from);
   Process& process = processes_[slot];
   if (process.phase != Phase::Running) return true;
-  const std::optional<Duration>& limit = process.play.unhealthy_after;
-  const bool passes = (!limit || world_.now() < process.starts + *limit) &&
+  const std::optional<Duration>& limit = process.behavior.unhealthy_after;
+  const bool passes = (!limit || world_.now() < process.starts_at + *limit) &&
                       !troubles().at(process.key.place, Trouble::FailChecks);
-  const auto value = played_check(task, purpose, passes);
+  const auto value = simulated_check(task, purpose, passes);
   if (purpose == CheckPurpose::Health) {
     process.unhealthy = !CheckResult{task.supervision->health.kind, value}.healthy();
     if (process.unhealthy) {
@@ -164,34 +165,35 @@ bool PlayedLauncher::check(NodeId from, const RunTask& run, CheckPurpose purpose
   return true;
 }
 
-bool PlayedLauncher::kill(NodeId from, FrameworkId framework, const Text& task) {
+bool SimulatedLauncher::kill(NodeId from, FrameworkId framework, const Text& task) {
   const Slot slot = find(from, framework, task);
   if (slot == kNoSlot) return executors_.has(from);
   Process& process = processes_[slot];
   if (process.executor == from) {
-    process.play.runs = Duration{};
-  } else if (process.phase != Phase::Ended && process.dies == kTimeMax) {
-    process.dies = world_.now() + Duration{troubles().size(process.key.place, Trouble::SlowKills)} +
-                   choices_.between(milliseconds(1), milliseconds(20), kPlayedKill, 0, ++kills_);
+    process.behavior.run_time = Duration{};
+  } else if (process.phase != Phase::Ended && process.dies_at == kTimeMax) {
+    process.dies_at = world_.now() +
+                      Duration{troubles().size(process.key.place, Trouble::SlowKills)} +
+                      choices_.between(milliseconds(1), milliseconds(20), kKillSite, 0, ++kills_);
     crash_neighbour(slot);
   }
   advance(slot);
   return true;
 }
 
-bool PlayedLauncher::recover(NodeId from, FrameworkId framework, const Text& task) {
+bool SimulatedLauncher::recover(NodeId from, FrameworkId framework, const Text& task) {
   const Slot slot = find(from, framework, task);
   if (slot == kNoSlot) return false;
   Process& process = processes_[slot];
   process.owner = from;
-  process.start_untold = process.phase == Phase::Running;
-  process.end_untold = process.phase == Phase::Ended;
+  process.start_unreported = process.phase == Phase::Running;
+  process.end_unreported = process.phase == Phase::Ended;
   if (process.executor.valid() && process.phase == Phase::Running) connect(process);
   advance(slot);
   return true;
 }
 
-bool PlayedLauncher::reap(NodeId from, FrameworkId framework, const Text& task) {
+bool SimulatedLauncher::reap(NodeId from, FrameworkId framework, const Text& task) {
   const Slot slot = find(from, framework, task);
   if (slot != kNoSlot && processes_[slot].phase == Phase::Ended) release(slot);
   return slot != kNoSlot;

@@ -1,4 +1,4 @@
-// PlayedLauncher simulates the processes that external frameworks launch: commands, custom
+// SimulatedLauncher simulates the processes that external frameworks launch: commands, custom
 // executors, and the tasks of those executors. It follows the rules of engine/ports/launcher.hpp.
 //
 //     launch --> Waiting --its turn in its group--> Starting --> Running --> Ended --> released
@@ -33,15 +33,15 @@ struct ContainerEnd;
 
 namespace meseta::harness {
 
-class PlayedLauncher final : public GuestLauncher,
-                             private Agenda::Doer,
-                             private Executors::Machines {
+class SimulatedLauncher final : public GuestLauncher,
+                                private Agenda::Doer,
+                                private Executors::Machines {
  public:
   static constexpr Duration kRetry = milliseconds(500);
 
-  PlayedLauncher(const PlayedTasks::Ground& ground, TaskRules rules, const Choices& choices,
-                 FrameworkObserver* framework_observer);
-  ~PlayedLauncher() override;
+  SimulatedLauncher(const SimulatedTasks::Context& ground, TaskRules rules, const Choices& choices,
+                    FrameworkObserver* framework_observer);
+  ~SimulatedLauncher() override;
 
   bool launch(NodeId from, const RunTask& run) override;
   bool check(NodeId from, const RunTask& run, CheckPurpose purpose) override;
@@ -52,9 +52,9 @@ class PlayedLauncher final : public GuestLauncher,
   void join(Place place) override;
   void leave(Place place) override;
   void vanish(Place place) override;
-  void strike(Place place, std::uint32_t per_million, std::uint64_t strike) override;
+  void crash_tasks(Place place, std::uint32_t per_million, std::uint64_t strike) override;
 
-  [[nodiscard]] PlayedContainers& containers() { return containers_; }
+  [[nodiscard]] SimulatedContainers& containers() { return containers_; }
   [[nodiscard]] const Executors& executors() const { return executors_; }
 
  private:
@@ -66,16 +66,16 @@ class PlayedLauncher final : public GuestLauncher,
   struct Process {
     PlacedTask key;
     Ref<TaskInfo> info;  // The task's description, or null if this slot is free.
-    TaskPlay play;
+    TaskBehavior behavior;
     // The agent or executor that receives the reports about this process. After the agent exits, it
     // is invalid until a new agent recovers the process.
     NodeId owner;
     // If the process is a custom executor, the node of its component. Invalid for a task.
     NodeId executor;
     Time launched;
-    Time starts = kTimeMax;
+    Time starts_at = kTimeMax;
     // The time at which a kill takes effect, or kTimeMax if the process was not killed.
-    Time dies = kTimeMax;
+    Time dies_at = kTimeMax;
     Text refusal;  // The reason why the process cannot start, or empty if it can.
     TaskEnded end;
     std::uint32_t generation = 0;
@@ -83,15 +83,17 @@ class PlayedLauncher final : public GuestLauncher,
     std::uint32_t mark = 0;
     Phase phase = Phase::Waiting;
     // True if the process is checkpointed, so it survives its agent and is kept until it is reaped.
-    bool outlives = false;
-    bool start_untold = false;
-    bool end_untold = false;
+    bool outlives_agent = false;
+    bool start_unreported = false;
+    bool end_unreported = false;
     bool unhealthy = false;  // True if the latest health check of the process failed.
     bool is_real = false;    // True if a real executor runs this task and reports its state.
 
     // Returns the time at which the process exits by itself, or kTimeMax if it never does. The
     // process must have started.
-    [[nodiscard]] Time exits() const { return play.runs ? starts + *play.runs : kTimeMax; }
+    [[nodiscard]] Time exits_at() const {
+      return behavior.run_time ? starts_at + *behavior.run_time : kTimeMax;
+    }
   };
   struct Machine {
     Ref<AgentInfo> info;
@@ -106,14 +108,14 @@ class PlayedLauncher final : public GuestLauncher,
   [[nodiscard]] std::optional<Place> place_of(NodeId from) const;
   [[nodiscard]] Slot find(const PlacedTask& key) const;
   [[nodiscard]] Slot find(NodeId from, FrameworkId framework, const Text& task) const;
-  [[nodiscard]] Slot admit(NodeId from, Place place, const RunTask& run, const TaskPlay& play);
+  [[nodiscard]] Slot admit(NodeId from, Place place, const RunTask& run, const TaskBehavior& play);
   [[nodiscard]] Result<void> prepare(const Process& process, const RunTask& run,
                                      api::TaskWords words);
   void end_steps(const Process& member);
 
   // These functions are defined in played_course.cpp.
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
-  void let_start(Slot slot);
+  void schedule_start(Slot slot);
   void advance(Slot slot);
   void schedule(Slot slot);
   void start(Process& process);
@@ -122,12 +124,12 @@ class PlayedLauncher final : public GuestLauncher,
   void finish(Process& process, const ContainerEnd& end);
   void end_tasks(const Process& executor, TaskState truth);
   void stop(Process& process, TaskState truth);
-  void tell(Process& process);
+  void notify_owner(Process& process);
   void release(Slot slot);
   void forget(Slot slot);
   void executor_has_ended(NodeId executor, const TaskId& process, const ContainerEnd& end) override;
   void task_has_reached(NodeId executor, const TaskId& task, TaskState state) override;
-  void testify(const Process& process, TaskState truth);
+  void notify_observer(const Process& process, TaskState truth);
 
   // These functions are defined in played_machines.cpp.
   void end_orphans(Place place);
@@ -135,12 +137,13 @@ class PlayedLauncher final : public GuestLauncher,
   void crash_neighbour(Slot killed);
 
   [[nodiscard]] const Troubles& troubles() const { return host_.troubles(); }
-  [[nodiscard]] bool befalls(Place place, Trouble kind, Site site, std::uint64_t ordinal) const {
+  [[nodiscard]] bool fault_occurs(Place place, Trouble kind, Site site,
+                                  std::uint64_t ordinal) const {
     const auto odds = static_cast<std::uint32_t>(troubles().size(place, kind));
     return odds > 0 && choices_.happens(odds, site, 0, ordinal);
   }
   [[nodiscard]] Machine& machine(Place place) { return machines_[place.value - first_agent_]; }
-  [[nodiscard]] auto lives() const {
+  [[nodiscard]] auto live_filter() const {
     return [this](Roster::Entry entry) {
       const Process& process = processes_[entry.slot];
       return process.info && process.generation == entry.generation;
@@ -154,8 +157,8 @@ class PlayedLauncher final : public GuestLauncher,
   TaskRules rules_;
   Choices choices_;
   FrameworkObserver* framework_observer_;
-  PlayedContainers containers_;
-  PlayedExecutors played_executors_;
+  SimulatedContainers containers_;
+  SimulatedExecutors simulated_executors_;
   Executors& executors_;
   // The Place number of the first agent. The masters have the lower numbers.
   std::uint32_t first_agent_;

@@ -10,26 +10,26 @@ namespace meseta::harness {
 
 namespace {
 
-class PlayedParts final : public PlayedTasks {
+class SimulatedParts final : public SimulatedTasks {
  public:
-  PlayedParts(const Ground& ground, TaskRules rules, const Choices& choices,
-              FrameworkObserver* framework_observer)
+  SimulatedParts(const Context& ground, TaskRules rules, const Choices& choices,
+                 FrameworkObserver* framework_observer)
       : launcher_(ground, std::move(rules), choices, framework_observer),
         transport_(ground, launcher_.containers(), launcher_.executors()) {}
 
  private:
-  PlayedLauncher launcher_;
-  PlayedTransport transport_;
+  SimulatedLauncher launcher_;
+  SimulatedTransport transport_;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<PlayedTasks>> PlayedTasks::create(const Ground& ground, std::uint64_t seed,
-                                                         FrameworkObserver* framework_observer) {
+Result<std::unique_ptr<SimulatedTasks>> SimulatedTasks::create(
+    const Context& ground, std::uint64_t seed, FrameworkObserver* framework_observer) {
   const Choices choices(seed);
   auto rules = TaskRules::compile(ground.world.scenario().external.tasks, choices);
   TRY(rules);
-  return std::make_unique<PlayedParts>(ground, *std::move(rules), choices, framework_observer);
+  return std::make_unique<SimulatedParts>(ground, *std::move(rules), choices, framework_observer);
 }
 
 }  // namespace meseta::harness

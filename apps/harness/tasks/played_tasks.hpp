@@ -1,9 +1,9 @@
-// PlayedTasks simulates the tasks and executors of external frameworks in a simulated cluster. The
-// scenario's task rules decide what they do, unless executors run as real processes.
+// SimulatedTasks simulates the tasks and executors of external frameworks in a simulated cluster.
+// The scenario's task rules decide what they do, unless executors run as real processes.
 //
-//     agent --launch, kill--> PlayedLauncher --task_is--> FrameworkObserver
-//     agent --LaunchTasks, KillTask--> PlayedExecutor --launch, kill--> PlayedLauncher
-//     agent --Update--> PlayedTransport --Update with a container--> network
+//     agent --launch, kill--> SimulatedLauncher --task_is--> FrameworkObserver
+//     agent --LaunchTasks, KillTask--> SimulatedExecutor --launch, kill--> SimulatedLauncher
+//     agent --Update--> SimulatedTransport --Update with a container--> network
 //
 // These tasks are subject to the simulator's faults, and count in its resource usage.
 #pragma once
@@ -27,9 +27,9 @@ namespace meseta::harness {
 class Executors;
 class FrameworkObserver;
 
-class PlayedTasks {
+class SimulatedTasks {
  public:
-  struct Ground {
+  struct Context {
     const World& world;
     Loop& loop;
     SimLauncher& launcher;
@@ -43,13 +43,13 @@ class PlayedTasks {
   // Call this before the first external task is launched. The world and the observer must outlive
   // the result, and the world must not run after the result is destroyed. The observer may be null.
   // Returns an error if a task rule has an invalid regular expression.
-  [[nodiscard]] static Result<std::unique_ptr<PlayedTasks>> create(
-      const Ground& ground, std::uint64_t seed, FrameworkObserver* framework_observer);
+  [[nodiscard]] static Result<std::unique_ptr<SimulatedTasks>> create(
+      const Context& ground, std::uint64_t seed, FrameworkObserver* framework_observer);
 
-  PlayedTasks() = default;
-  PlayedTasks(const PlayedTasks&) = delete;
-  PlayedTasks& operator=(const PlayedTasks&) = delete;
-  virtual ~PlayedTasks() = default;
+  SimulatedTasks() = default;
+  SimulatedTasks(const SimulatedTasks&) = delete;
+  SimulatedTasks& operator=(const SimulatedTasks&) = delete;
+  virtual ~SimulatedTasks() = default;
 };
 
 }  // namespace meseta::harness

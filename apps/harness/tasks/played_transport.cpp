@@ -8,8 +8,8 @@ namespace meseta::harness {
 
 namespace {
 
-Ref<StatusDetails> with_played_container(const Ref<StatusDetails>& details,
-                                         const PlayedContainers::Known& container) {
+Ref<StatusDetails> with_container_details(const Ref<StatusDetails>& details,
+                                          const SimulatedContainers::Container& container) {
   if (!details) return container.details;
   StatusDetails all = *details;
   // Concatenating two encoded protobuf messages merges them, and the values of the second message
@@ -20,7 +20,7 @@ Ref<StatusDetails> with_played_container(const Ref<StatusDetails>& details,
 
 }  // namespace
 
-void PlayedTransport::send(NodeId from, SessionId session, Body message) {
+void SimulatedTransport::send(NodeId from, SessionId session, Body message) {
   if (executors_.has(loop_.opener(session))) {
     return loop_.deliver(loop_.peer(session, from), session, std::move(message), world_.now());
   }
@@ -32,17 +32,17 @@ void PlayedTransport::send(NodeId from, SessionId session, Body message) {
   next_.send(from, session, std::move(message));
 }
 
-void PlayedTransport::close(NodeId from, SessionId session) {
+void SimulatedTransport::close(NodeId from, SessionId session) {
   if (executors_.has(loop_.opener(session))) return loop_.mute(session, from);
   next_.close(from, session);
 }
 
-void PlayedTransport::complete_update(Place place, Body& message) {
+void SimulatedTransport::complete_update(Place place, Body& message) {
   const StatusUpdate& sent = message.as<Update>().status;
   const auto* const container = containers_.find({place, {sent.framework, sent.task}});
   if (container == nullptr) return;
   StatusUpdate status = sent;
-  status.details = with_played_container(status.details, *container);
+  status.details = with_container_details(status.details, *container);
   if (status.reason == StatusReason::TaskHealthCheckStatusUpdated &&
       !status.details->healthy.value_or(true)) {
     status.message = container->health_failure;
@@ -50,12 +50,12 @@ void PlayedTransport::complete_update(Place place, Body& message) {
   message = loop_.dispatcher().bodies().make(Update{std::move(status)});
 }
 
-void PlayedTransport::complete_registration(Place place, Body& message) {
+void SimulatedTransport::complete_registration(Place place, Body& message) {
   if (message.as<RegisterAgent>().tasks.empty()) return;
   RegisterAgent agent = message.as<RegisterAgent>();
   for (RegisterAgent::Running& task : agent.tasks) {
     const auto* const container = containers_.find({place, {task.framework, task.task->name}});
-    if (container != nullptr) task.details = with_played_container(task.details, *container);
+    if (container != nullptr) task.details = with_container_details(task.details, *container);
   }
   message = loop_.dispatcher().bodies().make(std::move(agent));
 }

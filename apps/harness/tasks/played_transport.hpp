@@ -1,6 +1,6 @@
-// PlayedTransport handles the messages within simulated machines. It carries the sessions between
-// executors and their agents, which network faults do not affect. It also adds the container
-// information of simulated tasks to the messages that agents send to the master.
+// SimulatedTransport handles the messages within simulated machines. It carries the sessions
+// between executors and their agents, which network faults do not affect. It also adds the
+// container information of simulated tasks to the messages that agents send to the master.
 #pragma once
 
 #include "backends/sim/world.hpp"
@@ -10,11 +10,11 @@
 
 namespace meseta::harness {
 
-class PlayedTransport final : public Transport {
+class SimulatedTransport final : public Transport {
  public:
   // Installs this transport in the world's loop, in front of the previous transport.
-  PlayedTransport(const PlayedTasks::Ground& ground, PlayedContainers& containers,
-                  const Executors& executors)
+  SimulatedTransport(const SimulatedTasks::Context& ground, SimulatedContainers& containers,
+                     const Executors& executors)
       : world_(ground.world),
         loop_(ground.loop),
         host_(ground.launcher),
@@ -37,7 +37,7 @@ class PlayedTransport final : public Transport {
   const World& world_;
   Loop& loop_;
   const SimLauncher& host_;
-  PlayedContainers& containers_;
+  SimulatedContainers& containers_;
   const Executors& executors_;
   Transport& next_;
 };

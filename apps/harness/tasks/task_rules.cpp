@@ -13,12 +13,12 @@ namespace meseta::harness {
 
 namespace {
 
-constexpr Site kPlayLatency{"played.latency"};
-constexpr Site kPlayStart{"played.start"};
-constexpr Site kPlayDuration{"played.duration"};
-constexpr Site kPlayFails{"played.fails"};
-constexpr Site kPlayUnhealthy{"played.unhealthy"};
-constexpr Site kPlayUnhealthyAfter{"played.unhealthy_after"};
+constexpr Site kLatencySite{"played.latency"};
+constexpr Site kStartSite{"played.start"};
+constexpr Site kDurationSite{"played.duration"};
+constexpr Site kFailureSite{"played.fails"};
+constexpr Site kUnhealthySite{"played.unhealthy"};
+constexpr Site kUnhealthyAfterSite{"played.unhealthy_after"};
 
 Result<void> compile_task_pattern(const std::string& field, const std::string& pattern,
                                   std::unique_ptr<TextMatcher>& to) {
@@ -33,12 +33,12 @@ Result<void> compile_task_pattern(const std::string& field, const std::string& p
 
 Result<TaskRules> TaskRules::compile(const std::vector<TaskRule>& rules, const Choices& choices) {
   TaskRules all(choices);
-  for (const TaskRule& terms : rules) {
+  for (const TaskRule& spec : rules) {
     const std::string field = "external.tasks[" + std::to_string(all.rules_.size()) + "].";
-    Rule rule{.terms = terms};
-    TRY(compile_task_pattern(field + "name", terms.name, rule.name));
-    TRY(compile_task_pattern(field + "label", terms.label, rule.label));
-    TRY(compile_task_pattern(field + "command", terms.command, rule.command));
+    Rule rule{.spec = spec};
+    TRY(compile_task_pattern(field + "name", spec.name, rule.name));
+    TRY(compile_task_pattern(field + "label", spec.label, rule.label));
+    TRY(compile_task_pattern(field + "command", spec.command, rule.command));
     all.rules_.push_back(std::move(rule));
   }
   return all;
@@ -52,17 +52,18 @@ bool TaskRules::Rule::matches(const api::TaskWords& words) const {
   });
 }
 
-TaskPlay TaskRules::default_play() {
-  return {.start = choices_.between(milliseconds(1), milliseconds(5), kPlayLatency, 0, plays_++)};
+TaskBehavior TaskRules::default_behavior() {
+  return {.start = choices_.between(milliseconds(1), milliseconds(5), kLatencySite, 0,
+                                    default_draws_++)};
 }
 
-TaskPlay TaskRules::play_of(const TaskInfo& task, const api::TaskWords& words) {
+TaskBehavior TaskRules::behavior_of(const TaskInfo& task, const api::TaskWords& words) {
   for (std::size_t index = 0; index < rules_.size(); ++index) {
-    if (rules_[index].matches(words)) return play_by(index);
+    if (rules_[index].matches(words)) return behavior_by_rule(index);
   }
-  TaskPlay play = default_play();
+  TaskBehavior play = default_behavior();
   if (const auto plain = task.command ? read_plain_command(words.command) : std::nullopt) {
-    play.runs = plain->runs;
+    play.run_time = plain->run_time;
     play.exit_code = plain->exit_code;
   }
   return play;
@@ -73,39 +74,40 @@ std::vector<ExecutorSends> TaskRules::sends_of(const TaskInfo& task) const {
   if (!words) return {};
   const auto first =
       std::ranges::find_if(rules_, [&](const Rule& rule) { return rule.matches(*words); });
-  return first == rules_.end() ? std::vector<ExecutorSends>() : first->terms.sends;
+  return first == rules_.end() ? std::vector<ExecutorSends>() : first->spec.sends;
 }
 
-TaskPlay TaskRules::play_by(std::size_t index) {
-  const TaskRule& rule = rules_[index].terms;
+TaskBehavior TaskRules::behavior_by_rule(std::size_t index) {
+  const TaskRule& rule = rules_[index].spec;
   const std::uint64_t ordinal = rules_[index].matched++;
   const auto drawn = [&](const Distribution& from, Site site) {
-    return std::min(draw(from, choices_, site, index, ordinal), PlainCommand::kRunsMax);
+    return std::min(draw(from, choices_, site, index, ordinal), PlainCommand::kRunTimeMax);
   };
-  TaskPlay play = default_play();
+  TaskBehavior play = default_behavior();
   play.by_rule = true;
-  if (rule.start) play.start = drawn(*rule.start, kPlayStart);
-  if (rule.duration) play.runs = drawn(*rule.duration, kPlayDuration);
-  if (choices_.happens(rule.failures_per_million, kPlayFails, index, ordinal)) {
-    play.runs = play.runs.value_or(TaskPlay::kBrief);
+  if (rule.start) play.start = drawn(*rule.start, kStartSite);
+  if (rule.duration) play.run_time = drawn(*rule.duration, kDurationSite);
+  if (choices_.happens(rule.failures_per_million, kFailureSite, index, ordinal)) {
+    play.run_time = play.run_time.value_or(TaskBehavior::kDefaultRunTime);
     play.exit_code = 1;
   }
-  if (choices_.happens(rule.unhealthy_per_million, kPlayUnhealthy, index, ordinal)) {
-    play.unhealthy_after = drawn(rule.unhealthy_after, kPlayUnhealthyAfter);
+  if (choices_.happens(rule.unhealthy_per_million, kUnhealthySite, index, ordinal)) {
+    play.unhealthy_after = drawn(rule.unhealthy_after, kUnhealthyAfterSite);
   }
   return play;
 }
 
-std::optional<std::int32_t> played_check(const TaskInfo& task, CheckPurpose purpose, bool healthy) {
-  const CheckTerms& terms = task.supervision->check(purpose);
-  if (terms.kind == CheckKind::Http) return healthy ? 200 : 503;
-  if (terms.kind == CheckKind::Tcp) return healthy ? 1 : 0;
+std::optional<std::int32_t> simulated_check(const TaskInfo& task, CheckPurpose purpose,
+                                            bool healthy) {
+  const CheckTerms& settings = task.supervision->check(purpose);
+  if (settings.kind == CheckKind::Http) return healthy ? 200 : 503;
+  if (settings.kind == CheckKind::Tcp) return healthy ? 1 : 0;
   if (!healthy) return 1;
   const auto check = api::check_of(task, purpose);
   if (!check || !check->command.shell) return 0;
   const auto plain = read_plain_command(check->command.argv.back());
   if (!plain) return 0;
-  if (terms.timeout > Duration{} && plain->runs > terms.timeout) return std::nullopt;
+  if (settings.timeout > Duration{} && plain->run_time > settings.timeout) return std::nullopt;
   return plain->exit_code;
 }
 

@@ -16,12 +16,13 @@
 
 namespace meseta::harness {
 
-struct TaskPlay {
+struct TaskBehavior {
   // The running time of a task that must end, if neither a rule nor its command gives a time.
-  static constexpr Duration kBrief = seconds(1);
+  static constexpr Duration kDefaultRunTime = seconds(1);
 
   Duration start;
-  std::optional<Duration> runs;  // How long the task runs. If unset, it runs until it is killed.
+  std::optional<Duration>
+      run_time;  // How long the task runs. If unset, it runs until it is killed.
   std::optional<Duration> unhealthy_after;
   int exit_code = 0;
   bool by_rule = false;
@@ -32,15 +33,15 @@ class TaskRules {
   [[nodiscard]] static Result<TaskRules> compile(const std::vector<TaskRule>& rules,
                                                  const Choices& choices);
 
-  [[nodiscard]] TaskPlay play_of(const TaskInfo& task, const api::TaskWords& words);
+  [[nodiscard]] TaskBehavior behavior_of(const TaskInfo& task, const api::TaskWords& words);
   [[nodiscard]] std::vector<ExecutorSends> sends_of(const TaskInfo& task) const;
   // Returns the default behavior: the task starts within a few milliseconds and runs until it is
   // killed.
-  [[nodiscard]] TaskPlay default_play();
+  [[nodiscard]] TaskBehavior default_behavior();
 
  private:
   struct Rule {
-    TaskRule terms;
+    TaskRule spec;
     // The patterns for the task's name, labels and command. A null pattern matches every task.
     std::unique_ptr<TextMatcher> name;
     std::unique_ptr<TextMatcher> label;
@@ -51,16 +52,16 @@ class TaskRules {
   };
 
   explicit TaskRules(const Choices& choices) : choices_(choices) {}
-  [[nodiscard]] TaskPlay play_by(std::size_t index);
+  [[nodiscard]] TaskBehavior behavior_by_rule(std::size_t index);
 
   Choices choices_;
   std::vector<Rule> rules_;
-  std::uint64_t plays_ = 0;
+  std::uint64_t default_draws_ = 0;
 };
 
 // Returns the simulated result of a check of the task, encoded as in CheckResult. Returns nothing
 // if the check times out.
-[[nodiscard]] std::optional<std::int32_t> played_check(const TaskInfo& task, CheckPurpose purpose,
-                                                       bool healthy);
+[[nodiscard]] std::optional<std::int32_t> simulated_check(const TaskInfo& task,
+                                                          CheckPurpose purpose, bool healthy);
 
 }  // namespace meseta::harness

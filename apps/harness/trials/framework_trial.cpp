@@ -60,7 +60,8 @@ class HeldSignals {
 
 class KeeperPool {
  public:
-  KeeperPool(const TrialTerms& terms, const TrialQueue& queue) : terms_(terms), queue_(queue) {}
+  KeeperPool(const FrameworkTrialOptions& options, const TrialQueue& queue)
+      : options_(options), queue_(queue) {}
   KeeperPool(const KeeperPool&) = delete;
   KeeperPool& operator=(const KeeperPool&) = delete;
   ~KeeperPool() {
@@ -96,8 +97,8 @@ class KeeperPool {
     }
     // Run only one trial until its command has subscribed. That trial shows whether the command
     // works, and how much memory it needs.
-    if (loads.size() >= (command_works_ ? terms_.jobs : 1)) return false;
-    return has_room(read_machine_room(), loads, trial_bytes_);
+    if (loads.size() >= (command_works_ ? options_.jobs : 1)) return false;
+    return has_room(read_machine_capacity(), loads, trial_bytes_);
   }
 
   Result<void> start_more() {
@@ -107,7 +108,7 @@ class KeeperPool {
       CHECK(trial->scenario.duration.has_value());
       const auto board = TrialBoard::make();
       TRY(board);
-      const auto keeper = start_keeper(terms_, *trial, **board);
+      const auto keeper = start_keeper(options_, *trial, **board);
       TRY(keeper);
       running_.push_back({started_++, *keeper, *board});
     }
@@ -118,7 +119,7 @@ class KeeperPool {
     if (command_works_ || !queue_.warn || since_.elapsed() < kSlowStart) return;
     if (std::exchange(warned_, true)) return;
     queue_.warn("the command has not subscribed yet, and has " +
-                print_duration(terms_.start_timeout.ns) +
+                print_duration(options_.start_timeout.ns) +
                 " to do so; does it connect to {master} or MESOS_MASTER?");
   }
 
@@ -144,7 +145,7 @@ class KeeperPool {
     return true;
   }
 
-  const TrialTerms& terms_;
+  const FrameworkTrialOptions& options_;
   const TrialQueue& queue_;
   HeldSignals signals_;
   planning::Stopwatch since_;
@@ -157,9 +158,9 @@ class KeeperPool {
 
 }  // namespace
 
-Result<void> run_trials(const TrialTerms& terms, const TrialQueue& queue) {
-  CHECK(!terms.command.empty() && terms.jobs > 0);
-  return KeeperPool(terms, queue).run();
+Result<void> run_trials(const FrameworkTrialOptions& options, const TrialQueue& queue) {
+  CHECK(!options.command.empty() && options.jobs > 0);
+  return KeeperPool(options, queue).run();
 }
 
 }  // namespace meseta::harness

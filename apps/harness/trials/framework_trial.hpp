@@ -20,7 +20,7 @@
 namespace meseta::harness {
 
 // The settings that all trials of a check share. The durations are in real time.
-struct TrialTerms {
+struct FrameworkTrialOptions {
   std::vector<std::string> command;
   std::int64_t speed_milli = 1'000;
   // How long the command may take to subscribe after each start.
@@ -39,7 +39,7 @@ struct FrameworkTrial {
   Scenario scenario;
   // True for the extra run without faults. It runs in parallel with the trial of the same seed, so
   // its command gets MESETA_SEED=0.
-  bool extra = false;
+  bool is_baseline = false;
 };
 
 [[nodiscard]] inline bool has_faults(const Scenario& scenario) {
@@ -52,16 +52,16 @@ struct TrialOutcome {
   std::string error;
   std::vector<Finding> findings;  // The findings, with the root cause first and warnings last.
   // The faults that occurred, as indexes into ExternalSpec::faults.
-  std::vector<std::uint32_t> struck;
+  std::vector<std::uint32_t> injected;
   std::string output;       // The last part of the command's output.
   std::uint64_t tasks = 0;  // The number of tasks that the framework launched.
   std::uint64_t events = 0;
   Duration simulated;
-  Duration took;
+  Duration elapsed;
   // True if no task has run. See Verdict for this field and the next two.
   bool idle = false;
-  bool gave_up = false;
-  std::string declined;
+  bool abandoned = false;
+  std::string declined_offers;
   // The availability of the framework's tasks, in millionths. Negative if it was not measured.
   std::int64_t availability_millionths = -1;
   Duration longest_outage;
@@ -83,6 +83,7 @@ struct TrialQueue {
 // Runs trials in parallel until none is running and the queue has no more. No process or folder of
 // a trial is left behind. SIGINT, SIGTERM and SIGHUP stop all trials, and the function then returns
 // an error. The calling process must have no other threads, because this function forks.
-[[nodiscard]] Result<void> run_trials(const TrialTerms& terms, const TrialQueue& queue);
+[[nodiscard]] Result<void> run_trials(const FrameworkTrialOptions& options,
+                                      const TrialQueue& queue);
 
 }  // namespace meseta::harness

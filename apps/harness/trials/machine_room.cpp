@@ -28,30 +28,32 @@ std::int64_t number_in_file(const std::string& path, std::string_view after = ""
   return number;
 }
 
-void apply_cgroup(const std::string& folder, MachineRoom& room) {
+void apply_cgroup(const std::string& folder, MachineCapacity& capacity) {
   const auto number = [&](const char* file, std::string_view after = "") {
     return number_in_file(folder + "/" + file, after);
   };
   // A folder has the files of either cgroup v1 or v2, so one term of each sum is 0.
   const std::int64_t quota = number("cpu.max") + number("cpu.cfs_quota_us");
   const std::int64_t period = number("cpu.max", " ") + number("cpu.cfs_period_us");
-  if (quota > 0 && period > 0) room.cpus_milli = std::min(room.cpus_milli, quota * 1'000 / period);
+  if (quota > 0 && period > 0)
+    capacity.cpus_milli = std::min(capacity.cpus_milli, quota * 1'000 / period);
   // The page cache does not count as used, because the kernel frees it when memory is needed.
   for (const auto& [file, used] :
        {std::pair("memory.max", "anon "), std::pair("memory.limit_in_bytes", "total_rss ")}) {
     const std::int64_t limit = number(file);
-    if (limit > 0) room.free_bytes = std::min(room.free_bytes, limit - number("memory.stat", used));
+    if (limit > 0)
+      capacity.free_bytes = std::min(capacity.free_bytes, limit - number("memory.stat", used));
   }
 }
 
 }  // namespace
 
-MachineRoom read_machine_room(const std::string& root) {
-  MachineRoom room;
+MachineCapacity read_machine_capacity(const std::string& root) {
+  MachineCapacity capacity;
   cpu_set_t cores;
-  if (sched_getaffinity(0, sizeof cores, &cores) == 0) room.cpus_milli *= CPU_COUNT(&cores);
+  if (sched_getaffinity(0, sizeof cores, &cores) == 0) capacity.cpus_milli *= CPU_COUNT(&cores);
   const std::int64_t kilobytes = number_in_file(root + "/proc/meminfo", "MemAvailable:");
-  if (kilobytes > 0) room.free_bytes = kilobytes * 1'024;
+  if (kilobytes > 0) capacity.free_bytes = kilobytes * 1'024;
   std::istringstream lines(read_file(root + "/proc/self/cgroup").value_or(""));
   const std::string mounts = root + "/sys/fs/cgroup/";
   for (std::string id, controllers, path; std::getline(lines, id, ':') &&
@@ -60,15 +62,15 @@ MachineRoom read_machine_room(const std::string& root) {
     if (!controllers.empty() && controllers != "memory" && !controllers.starts_with("cpu"))
       continue;
     const std::string top = mounts + controllers;
-    apply_cgroup(top, room);
+    apply_cgroup(top, capacity);
     for (; path.size() > 1 && path.front() == '/'; path.resize(path.rfind('/'))) {
-      apply_cgroup(top + path, room);
+      apply_cgroup(top + path, capacity);
     }
   }
-  return room;
+  return capacity;
 }
 
-bool has_room(const MachineRoom& room, std::span<const TrialLoad> running,
+bool has_room(const MachineCapacity& capacity, std::span<const TrialLoad> running,
               std::int64_t trial_bytes) {
   if (running.empty()) return true;
   std::int64_t needed_bytes = kSpareBytes + trial_bytes;
@@ -85,10 +87,10 @@ bool has_room(const MachineRoom& room, std::span<const TrialLoad> running,
       starting_milli += load.ran_milli + load.waited_milli;
     }
   }
-  if (needed_bytes > room.free_bytes) return false;
-  if (std::ssize(running) * 1'000 < room.cpus_milli) return true;
-  return starting_milli < kStartsPerProcessor * room.cpus_milli &&
-         ran_milli * 100 < kUsedPercentMax * room.cpus_milli && overdue_milli <= 0;
+  if (needed_bytes > capacity.free_bytes) return false;
+  if (std::ssize(running) * 1'000 < capacity.cpus_milli) return true;
+  return starting_milli < kStartsPerProcessor * capacity.cpus_milli &&
+         ran_milli * 100 < kUsedPercentMax * capacity.cpus_milli && overdue_milli <= 0;
 }
 
 }  // namespace meseta::harness

@@ -23,16 +23,16 @@ class Presence final : public FrameworkObserver {
   [[nodiscard]] bool torn_down() const { return torn_down_; }
   [[nodiscard]] const std::string& last_refusal() const { return refusal_; }
 
-  void called(const Connection& from, const Body& call, Fate fate) override {
+  void on_call(const Connection& from, const Body& call, Fate fate) override {
     uses_v0_ = from.v0;
     if (call.is<Teardown>()) torn_down_ = true;
-    next_.called(from, call, fate);
+    next_.on_call(from, call, fate);
   }
-  void refused(unsigned status, std::string_view why) override {
+  void on_refusal(unsigned status, std::string_view why) override {
     refusal_ = std::to_string(status).append(" ").append(why.substr(0, kRefusalBytesMax));
-    next_.refused(status, why);
+    next_.on_refusal(status, why);
   }
-  void told(const Connection& to, const Body& event, Fate fate) override {
+  void on_event(const Connection& to, const Body& event, Fate fate) override {
     if (event.is<Subscribed>() && fate == Fate::Arrives) {
       open_.insert(to.number);
       ++subscriptions_;
@@ -40,15 +40,17 @@ class Presence final : public FrameworkObserver {
     } else if (event.is<FrameworkError>()) {
       refusal_ = event.as<FrameworkError>().message.view().substr(0, kRefusalBytesMax);
     }
-    next_.told(to, event, fate);
+    next_.on_event(to, event, fate);
   }
-  void disconnected(const Connection& connection) override {
+  void on_disconnect(const Connection& connection) override {
     open_.erase(connection.number);
-    next_.disconnected(connection);
+    next_.on_disconnect(connection);
   }
-  void task_is(const Task& task, TaskState state) override { next_.task_is(task, state); }
-  void happened(std::string_view what, std::string_view hostname) override {
-    next_.happened(what, hostname);
+  void on_task_state(const Task& task, TaskState state) override {
+    next_.on_task_state(task, state);
+  }
+  void on_fault(std::string_view what, std::string_view hostname) override {
+    next_.on_fault(what, hostname);
   }
 
  private:

@@ -24,14 +24,14 @@ namespace {
 
 // Returns the position of the next placeholder `mark` in the word. A match after `$`, as in
 // `${port}`, is skipped, because that is a shell variable.
-std::size_t find_mark(const std::string& word, std::string_view mark, std::size_t from) {
+std::size_t find_placeholder(const std::string& word, std::string_view mark, std::size_t from) {
   std::size_t at = word.find(mark, from);
   while (at != std::string::npos && at > 0 && word[at - 1] == '$') at = word.find(mark, at + 1);
   return at;
 }
 
 void fill_in(std::string& word, std::string_view mark, const std::string& value) {
-  for (std::size_t at = 0; (at = find_mark(word, mark, at)) != std::string::npos;
+  for (std::size_t at = 0; (at = find_placeholder(word, mark, at)) != std::string::npos;
        at += value.size()) {
     word.replace(at, mark.size(), value);
   }
@@ -39,7 +39,7 @@ void fill_in(std::string& word, std::string_view mark, const std::string& value)
 
 std::vector<std::string> variables_of_command(const TrialSetting& setting,
                                               const std::string& master) {
-  const std::uint64_t seed = setting.trial.extra ? 0 : setting.trial.seed;
+  const std::uint64_t seed = setting.trial.is_baseline ? 0 : setting.trial.seed;
   std::map<std::string, std::string> values{{"MESOS_MASTER", master},
                                             {"MESETA_FOLDER", setting.folder.state},
                                             {"MESETA_SEED", std::to_string(seed)},
@@ -98,14 +98,14 @@ std::string why_not_started(const std::string& program, int error) {
 
 }  // namespace
 
-bool has_mark(const TrialTerms& terms, std::string_view mark) {
-  return std::ranges::any_of(terms.command, [&](const std::string& word) {
-    return find_mark(word, mark, 0) != std::string::npos;
+bool has_placeholder(const FrameworkTrialOptions& options, std::string_view mark) {
+  return std::ranges::any_of(options.command, [&](const std::string& word) {
+    return find_placeholder(word, mark, 0) != std::string::npos;
   });
 }
 
 TrialCommand::TrialCommand(const TrialSetting& setting)
-    : setting_(setting), arguments_(setting.terms.command) {
+    : setting_(setting), arguments_(setting.options.command) {
   const std::string master = "127.0.0.1:" + std::to_string(setting.port);
   variables_ = variables_of_command(setting, master);
   for (std::string& word : arguments_) {
@@ -144,7 +144,7 @@ void TrialCommand::kill() {
 }
 
 std::optional<int> TrialCommand::take_exit(bool may_detach) {
-  if (!runs()) return std::nullopt;
+  if (!is_running()) return std::nullopt;
   for (int status = 0;;) {
     const int ended = waitpid(-1, &status, WNOHANG);
     if (ended == 0) return std::nullopt;

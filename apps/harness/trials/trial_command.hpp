@@ -12,14 +12,14 @@
 namespace meseta::harness {
 
 // Returns true if an argument of the command contains the placeholder `mark`, such as `{port}`.
-[[nodiscard]] bool has_mark(const TrialTerms& terms, std::string_view mark);
+[[nodiscard]] bool has_placeholder(const FrameworkTrialOptions& options, std::string_view mark);
 
 class TrialCommand {
  public:
   explicit TrialCommand(const TrialSetting& setting);
 
   [[nodiscard]] Result<void> start();
-  [[nodiscard]] bool runs() const { return pid_ != 0; }
+  [[nodiscard]] bool is_running() const { return pid_ != 0; }
   // Returns true if the command has exited with status 0 since its latest start, and was treated as
   // a daemon. See take_exit().
   [[nodiscard]] bool has_detached() const { return detached_; }

@@ -53,19 +53,19 @@ Result<TrialFolder> TrialFolder::make(const std::vector<std::string>& command) {
   TRY(root);
   // Make the path absolute, because TMPDIR can be relative.
   const std::filesystem::path top = current / (*root)->path();
-  TrialFolder made{std::move(*root), top / "state", top / "tmp", top / "work"};
-  for (const std::string& path : {made.state, made.temporary, made.work}) {
+  TrialFolder folder{std::move(*root), top / "state", top / "tmp", top / "work"};
+  for (const std::string& path : {folder.state, folder.temporary, folder.work}) {
     TRY(make_private_folder(path));
   }
   std::filesystem::path original = "/";
   for (const std::filesystem::path& part : current.relative_path()) {
-    const std::string above = std::exchange(made.work, made.work + "/" + part.string());
-    TRY(make_private_folder(made.work));
+    const std::string above = std::exchange(folder.work, folder.work + "/" + part.string());
+    TRY(make_private_folder(folder.work));
     TRY(link_entries(original, above, command, kLinksAboveMax));
     original /= part;
   }
-  TRY(link_entries(original, made.work, command, kLinksMax));
-  return made;
+  TRY(link_entries(original, folder.work, command, kLinksMax));
+  return folder;
 }
 
 }  // namespace meseta::harness

@@ -89,9 +89,10 @@ Result<std::uint16_t> claim_port(Descriptor& claim) {
 
 // Returns the ZooKeeper URL for the trial. Its path has a random suffix, because another check may
 // run the same seed at the same time.
-std::optional<StoreUrl> zookeeper_of(const TrialTerms& terms, const FrameworkTrial& trial) {
+std::optional<StoreUrl> zookeeper_of(const FrameworkTrialOptions& options,
+                                     const FrameworkTrial& trial) {
   constexpr std::size_t kRandomDigits = 8;
-  std::optional<StoreUrl> url = terms.zookeeper;
+  std::optional<StoreUrl> url = options.zookeeper;
   if (url)
     url->path +=
         "/seed-" + std::to_string(trial.seed) + "-" + new_secret().substr(0, kRandomDigits);
@@ -103,7 +104,7 @@ std::optional<StoreUrl> zookeeper_of(const TrialTerms& terms, const FrameworkTri
   adopt_orphans(keeper);
   dup2(log.writer.get(), STDOUT_FILENO);
   dup2(log.writer.get(), STDERR_FILENO);
-  play_trial(setting);
+  run_trial_phases(setting);
   if (getppid() != keeper) remove_tree(setting.folder.root->path());
   _exit(0);
 }
@@ -135,16 +136,17 @@ std::string watch_cluster(int cluster, const TrialBoard& board, OutputTail& outp
   return "made no progress for " + std::to_string(kStillSecondsMax) + " s";
 }
 
-Result<TrialOutcome> keep_trial(const TrialTerms& terms, const FrameworkTrial& trial,
-                                TrialBoard& board) {
+Result<TrialOutcome> supervise_trial(const FrameworkTrialOptions& options,
+                                     const FrameworkTrial& trial, TrialBoard& board) {
   const planning::Stopwatch since;
-  const auto folder = TrialFolder::make(terms.command);
+  const auto folder = TrialFolder::make(options.command);
   TRY(folder);
   const Descriptor holder(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const auto port = hold_port(holder, "127.0.0.1", 0);
   if (!port) return refuse("cannot get a port for a trial: " + port.error().message);
   Descriptor claim;
-  const auto own_port = has_mark(terms, "{port}") ? claim_port(claim) : Result<std::uint16_t>(0);
+  const auto own_port =
+      has_placeholder(options, "{port}") ? claim_port(claim) : Result<std::uint16_t>(0);
   TRY(own_port);
   OutputTail output;
   OutputTail log;
@@ -153,16 +155,16 @@ Result<TrialOutcome> keep_trial(const TrialTerms& terms, const FrameworkTrial& t
                            ? ProgramStarter::make(folder->root->path(), output.writer.get())
                            : nullptr;
   TRY(starter);
-  const TrialSetting setting{terms,         trial,
+  const TrialSetting setting{options,       trial,
                              board,         *folder,
                              *port,         output.writer.get(),
-                             *own_port,     zookeeper_of(terms, trial),
+                             *own_port,     zookeeper_of(options, trial),
                              starter->get()};
   const int keeper = getpid();
   const int cluster = fork();
   if (cluster < 0) return refuse_trial("a process");
   if (cluster == 0) become_cluster(setting, keeper, log);
-  if (*starter) (*starter)->let_go();
+  if (*starter) (*starter)->release();
 
   const std::string trouble = watch_cluster(cluster, board, output, log);
   const bool all_ended = end_descendants(kKeeperGrace);
@@ -182,7 +184,7 @@ Result<TrialOutcome> keep_trial(const TrialTerms& terms, const FrameworkTrial& t
     for (const int pid : descendants()) outcome->error += " " + std::to_string(pid);
   }
   outcome->output = output.text;
-  outcome->took = since.elapsed();
+  outcome->elapsed = since.elapsed();
   return *outcome;
 }
 
@@ -195,7 +197,8 @@ void drop_input() {
 
 }  // namespace
 
-Result<int> start_keeper(const TrialTerms& terms, const FrameworkTrial& trial, TrialBoard& board) {
+Result<int> start_keeper(const FrameworkTrialOptions& options, const FrameworkTrial& trial,
+                         TrialBoard& board) {
   const int parent = getpid();
   const int keeper = fork();
   if (keeper < 0) return refuse_trial("a process");
@@ -205,7 +208,7 @@ Result<int> start_keeper(const TrialTerms& terms, const FrameworkTrial& trial, T
   adopt_orphans(parent);
   std::signal(SIGPIPE, SIG_IGN);
   drop_input();
-  const auto outcome = keep_trial(terms, trial, board);
+  const auto outcome = supervise_trial(options, trial, board);
   board.report(outcome ? *outcome : TrialOutcome{.error = outcome.error().message});
   _exit(0);
 }

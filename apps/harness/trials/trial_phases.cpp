@@ -56,17 +56,17 @@ class TrialPhases {
  public:
   TrialPhases(const TrialSetting& setting, const std::vector<Goal>& goals)
       : setting_(setting),
-        terms_(setting.terms),
+        options_(setting.options),
         command_(setting),
         judge_({.clock = [this] { return now(); },
-                .settle = terms_.settle,
+                .settle = options_.settle,
                 .goals = goals,
                 .cluster_goals = [this] { return results_of_cluster(); },
                 .shares_cluster = !setting.trial.scenario.frameworks.empty(),
                 .has_faults = has_faults(setting.trial.scenario),
                 .real_addresses = setting.trial.scenario.external.real_addresses,
                 .real_executors = setting.trial.scenario.external.real_executors,
-                .wants = setting.trial.scenario.external.wanted_tasks,
+                .wanted_tasks = setting.trial.scenario.external.wanted_tasks,
                 .duration = *setting.trial.scenario.duration,
                 .simulated = [this] { return simulated(); }}) {
     std::ranges::copy_if(goals, std::back_inserter(cluster_goals_),
@@ -75,7 +75,7 @@ class TrialPhases {
 
   TrialOutcome run() {
     ServedCluster::Options options{.seed = setting_.trial.seed,
-                                   .speed_milli = terms_.speed_milli,
+                                   .speed_milli = options_.speed_milli,
                                    .port = setting_.port,
                                    .zookeeper = setting_.zookeeper,
                                    .starter = setting_.starter,
@@ -93,9 +93,9 @@ class TrialPhases {
     if (const auto violations = world().violations(); !violations.empty()) {
       outcome_ = {.error = "a defect of Meseta, not of the framework: " + violations.front()};
     }
-    if (const std::string why = cluster_->zookeeper_trouble(); !why.empty())
+    if (const std::string why = cluster_->zookeeper_error(); !why.empty())
       outcome_ = {.error = "a failure of ZooKeeper, not of the framework: " + why};
-    outcome_.struck = faults().struck();
+    outcome_.injected = faults().injected();
     outcome_.tasks = judge_.tasks_launched();
     outcome_.events = world().loop().dispatcher().events();
     outcome_.simulated = simulated();
@@ -113,10 +113,10 @@ class TrialPhases {
     Heal,
     Alone,
     Review,
-    Return,
+    Resubscribe,
     Settle,
     Judge,
-    Over
+    Ended
   };
 
   [[nodiscard]] LiveWorld& world() const { return cluster_->world(); }
@@ -137,12 +137,12 @@ class TrialPhases {
     phase_ = phase;
     entered_ = unsteady_at_ = now();
     entered_simulated_ = simulated();
-    calm_at_.reset();
+    recovered_at_.reset();
   }
 
-  void give_up(std::string why) {
+  void abandon(std::string why) {
     outcome_.error = std::move(why);
-    enter(Phase::Over);
+    enter(Phase::Ended);
   }
 
   void tick() {
@@ -152,10 +152,10 @@ class TrialPhases {
     if (++setting_.board.ticks % kTicksPerMeasurement == 0) measure();
     if (phase_ == Phase::Faults && !is_starting()) active_ = active_ + (ticked_ - before);
     if (phase_ == Phase::Start) await_subscription();
-    if (phase_ != Phase::Over) supervise();
-    if (is_asked_to_end()) give_up("the trial was stopped by a signal");
+    if (phase_ != Phase::Ended) supervise();
+    if (is_asked_to_end()) abandon("the trial was stopped by a signal");
     advance();
-    if (phase_ == Phase::Over) return cluster_->stop();
+    if (phase_ == Phase::Ended) return cluster_->stop();
     cluster_->after(FairClock::kTick, [this] { tick(); });
   }
 
@@ -167,7 +167,7 @@ class TrialPhases {
     if (phase_ == Phase::Heal) return await_healing();
     if (phase_ == Phase::Alone) return await_goals();
     if (phase_ == Phase::Review) return await_review();
-    if (phase_ == Phase::Return) return await_return();
+    if (phase_ == Phase::Resubscribe) return await_resubscription();
     if (phase_ == Phase::Settle) return await_settling();
     if (phase_ == Phase::Judge) await_verdict();
   }
@@ -183,10 +183,10 @@ class TrialPhases {
 
   void kill_command() {
     ++kills_;
-    look_for_exit();
+    poll_exit();
     // Do not kill and restart a framework that has finished its work, because it would do the work
     // again.
-    if (!command_.runs() || presence_.torn_down() || seems_ended()) return;
+    if (!command_.is_running() || presence_.torn_down() || seems_ended()) return;
     command_.kill();
     judge_.command_killed();
     start_at_ = now();
@@ -200,7 +200,7 @@ class TrialPhases {
   }
   [[nodiscard]] bool seems_ended() const { return may_be_helpers() && !presence_.connected(); }
 
-  void look_for_exit() {
+  void poll_exit() {
     if (!command_.has_detached()) {
       subscriptions_at_exit_.reset();
       if (!was_starting_) subscriptions_at_exit_ = presence_.subscriptions();
@@ -210,11 +210,11 @@ class TrialPhases {
   }
 
   void supervise() {
-    look_for_exit();
+    poll_exit();
     was_starting_ = is_starting();
     if (!start_at_ || now() < *start_at_ || kills_ > 0) return;
     start_at_.reset();
-    if (const auto started = command_.start(); !started) return give_up(started.error().message);
+    if (const auto started = command_.start(); !started) return abandon(started.error().message);
     judge_.command_started();
     started_ = now();
     subscriptions_before_ = presence_.subscriptions();
@@ -222,39 +222,43 @@ class TrialPhases {
 
   void note_exit(int status) {
     if (phase_ == Phase::Start) {
-      return give_up("the command " + exit_in_words(status) + " before it subscribed" + advice());
+      return abandon("the command " + exit_in_words(status) + " before it subscribed" + advice());
     }
     judge_.command_exited(WIFSIGNALED(status) ? Judge::Exit{.signal = WTERMSIG(status)}
                                               : Judge::Exit{.status = WEXITSTATUS(status)});
     unsteady_at_ = now();
-    const bool is_late = phase_ > Phase::Heal || calm_at_;
+    const bool is_late = phase_ > Phase::Heal || recovered_at_;
     if (phase_ == Phase::Alone || phase_ == Phase::Review) enter(Phase::Heal);
-    if (!terms_.restart || status == 0 || presence_.torn_down()) return;
+    if (!options_.restart || status == 0 || presence_.torn_down()) return;
     if (is_late && ++late_restarts_ > kLateRestartsMax) return;
     start_at_ = now() + kRestartPause;
-    if (phase_ > Phase::Heal) enter(Phase::Return);
+    if (phase_ > Phase::Heal) enter(Phase::Resubscribe);
   }
 
-  [[nodiscard]] bool has_ended() const { return !command_.runs() && !start_at_; }
+  [[nodiscard]] bool has_ended() const { return !command_.is_running() && !start_at_; }
 
   // Returns true if the command is about to be started, or has started but not yet subscribed and
   // is still within its start timeout.
   [[nodiscard]] bool is_starting() const {
-    return start_at_ || (command_.runs() && presence_.subscriptions() == subscriptions_before_ &&
-                         now() - started_ < terms_.start_timeout);
+    return start_at_ ||
+           (command_.is_running() && presence_.subscriptions() == subscriptions_before_ &&
+            now() - started_ < options_.start_timeout);
   }
 
   // Returns how long the framework has to subscribe again. A v0 driver gets at least the start
   // timeout, because it may look for a new leader only every 30 s.
-  [[nodiscard]] Duration time_to_return() const {
-    return presence_.uses_v0() ? std::max(terms_.start_timeout, terms_.settle) : terms_.settle;
+  [[nodiscard]] Duration time_to_resubscribe() const {
+    return presence_.uses_v0() ? std::max(options_.start_timeout, options_.settle)
+                               : options_.settle;
   }
 
   [[nodiscard]] std::string advice() const {
     if (!presence_.last_refusal().empty())
       return "; the master refused it: " + presence_.last_refusal();
-    const bool is_told = has_mark(terms_, "{master}") || has_mark(terms_, "{zk}");
-    return is_told ? "" : "; it gets the master's address in MESOS_MASTER, or in place of {master}";
+    const bool is_reported =
+        has_placeholder(options_, "{master}") || has_placeholder(options_, "{zk}");
+    return is_reported ? ""
+                       : "; it gets the master's address in MESOS_MASTER, or in place of {master}";
   }
 
   // Returns true once the condition has been true at every tick for kSteady.
@@ -265,12 +269,12 @@ class TrialPhases {
 
   // Returns true if the cluster has recovered from all faults at some point in this phase. Abandons
   // the trial if the recovery takes too long.
-  bool has_calmed() {
-    if (!calm_at_ && faults().pending() == 0 && world().calm()) calm_at_ = now();
-    if (calm_at_) return true;
+  bool has_recovered() {
+    if (!recovered_at_ && faults().pending() == 0 && world().has_recovered()) recovered_at_ = now();
+    if (recovered_at_) return true;
     if (now() - entered_ > kRecoveryMax &&
         simulated() - entered_simulated_ > kSimulatedRecoveryMax) {
-      give_up("the cluster has not recovered from its faults, so the framework cannot be judged");
+      abandon("the cluster has not recovered from its faults, so the framework cannot be judged");
     }
     return false;
   }
@@ -278,7 +282,7 @@ class TrialPhases {
   void await_subscription() {
     // If a fault has hit the first subscription, the trial continues, and the judge decides whether
     // the framework recovers.
-    const bool was_hit = !faults().struck().empty() && presence_.last_refusal().empty();
+    const bool was_hit = !faults().injected().empty() && presence_.last_refusal().empty();
     if (presence_.subscriptions() > 0 || was_hit) {
       measure();
       // The CPU use during startup does not predict the later use, and would delay the next trials.
@@ -288,21 +292,21 @@ class TrialPhases {
       setting_.board.subscribed = true;
       enter(Phase::Launch);
     } else if (!is_starting()) {
-      give_up("the command has not subscribed within " + print_duration(terms_.start_timeout.ns) +
+      abandon("the command has not subscribed within " + print_duration(options_.start_timeout.ns) +
               advice());
     }
   }
 
   void await_launch() {
     const Duration duration = world().to_real(*setting_.trial.scenario.duration);
-    const bool is_over =
-        has_ended() || now() - entered_ >= std::max(terms_.start_timeout, duration + terms_.settle);
+    const bool is_done = has_ended() || now() - entered_ >= std::max(options_.start_timeout,
+                                                                     duration + options_.settle);
     // A fault that has already occurred may be the reason why the framework launches nothing.
-    const bool was_hit = !faults().struck().empty();
-    if (judge_.tasks_launched() > 0 || (was_hit && (is_over || !presence_.connected()))) {
+    const bool was_hit = !faults().injected().empty();
+    if (judge_.tasks_launched() > 0 || (was_hit && (is_done || !presence_.connected()))) {
       faults().begin();
       enter(Phase::Faults);
-    } else if (is_over) {
+    } else if (is_done) {
       enter(Phase::Judge);
     }
   }
@@ -318,18 +322,18 @@ class TrialPhases {
     // active_ does not grow.
     const bool overdue =
         simulated() >= duration * 2 && (active_ >= real * 2 + ExternalFaults::kSilenceNoticed ||
-                                        now() - entered_ >= real * 2 + terms_.start_timeout);
+                                        now() - entered_ >= real * 2 + options_.start_timeout);
     if (!has_held(!pending && (had_time || !waits)) && !overdue && !has_ended()) return;
     faults().heal();
     enter(Phase::Heal);
   }
 
   void await_healing() {
-    const bool is_ready = has_held(calm_at_ && (has_ended() || presence_.connected()));
-    if (!has_calmed() || is_starting()) return;
-    if (!is_ready && now() - *calm_at_ < time_to_return()) return;
+    const bool is_ready = has_held(recovered_at_ && (has_ended() || presence_.connected()));
+    if (!has_recovered() || is_starting()) return;
+    if (!is_ready && now() - *recovered_at_ < time_to_resubscribe()) return;
     if (has_ended()) return enter(Phase::Judge);
-    if (judge_.spare_streams()) return enter(Phase::Settle);
+    if (judge_.keep_streams_open()) return enter(Phase::Settle);
     if (!presence_.connected()) return end_streams();
     judge_.begin_review();
     enter(Phase::Alone);
@@ -355,14 +359,15 @@ class TrialPhases {
     subscriptions_at_end_ = presence_.subscriptions();
     judge_.stream_ended();
     cluster_->end_streams();
-    enter(Phase::Return);
+    enter(Phase::Resubscribe);
   }
 
-  void await_return() {
+  void await_resubscription() {
     const bool is_back = presence_.subscriptions() > subscriptions_at_end_;
-    if (!has_calmed() || is_starting()) return;
+    if (!has_recovered() || is_starting()) return;
     if (is_back || has_ended()) return enter(Phase::Settle);
-    if (now() - *calm_at_ >= (had_stream_ ? time_to_return() : terms_.settle)) enter(Phase::Judge);
+    if (now() - *recovered_at_ >= (had_stream_ ? time_to_resubscribe() : options_.settle))
+      enter(Phase::Judge);
   }
 
   void await_settling() {
@@ -372,7 +377,7 @@ class TrialPhases {
   bool has_settled() {
     // The framework has the scenario's whole duration to launch a task and meet its goals. At a low
     // speed, that is longer than `settle`.
-    const bool had_time = now() - entered_ >= terms_.settle &&
+    const bool had_time = now() - entered_ >= options_.settle &&
                           (simulated() >= *setting_.trial.scenario.duration ||
                            (judge_.meets_goals() && judge_.tasks_launched() > 0 &&
                             setting_.trial.scenario.external.wanted_tasks == 0));
@@ -386,11 +391,12 @@ class TrialPhases {
     const std::uint64_t finished = judge_.tasks_finished();
     if (std::exchange(finished_, finished) != finished) finished_at_ = now();
     return setting_.trial.scenario.external.real_executors && !judge_.meets_goals() &&
-           now() - finished_at_ < terms_.settle && now() - entered_ < terms_.settle * kSettlesMax;
+           now() - finished_at_ < options_.settle &&
+           now() - entered_ < options_.settle * kSettlesMax;
   }
 
   void await_verdict() {
-    if (command_.runs() && seems_ended()) {
+    if (command_.is_running() && seems_ended()) {
       command_.kill();
       note_exit(0);
     }
@@ -399,15 +405,15 @@ class TrialPhases {
 
   void conclude(Verdict verdict) {
     outcome_.findings = std::move(verdict.findings);
-    outcome_.error = std::move(verdict.untested);
-    outcome_.idle = !verdict.idle.empty();
-    outcome_.gave_up = verdict.gave_up;
-    outcome_.declined = std::move(verdict.declined);
-    enter(Phase::Over);
+    outcome_.error = std::move(verdict.untested_reason);
+    outcome_.idle = !verdict.idle_reason.empty();
+    outcome_.abandoned = verdict.abandoned;
+    outcome_.declined_offers = std::move(verdict.declined_offers);
+    enter(Phase::Ended);
   }
 
   const TrialSetting& setting_;
-  const TrialTerms& terms_;
+  const FrameworkTrialOptions& options_;
   planning::Stopwatch real_;
   FairClock clock_;
   Time ticked_;
@@ -430,7 +436,7 @@ class TrialPhases {
   Time entered_;
   Duration entered_simulated_;
   Time unsteady_at_;
-  std::optional<Time> calm_at_;
+  std::optional<Time> recovered_at_;
   // The time in the Faults phase during which the command was not starting, and so could trigger
   // faults.
   Duration active_;
@@ -448,7 +454,7 @@ class TrialPhases {
 
 }  // namespace
 
-void play_trial(const TrialSetting& setting) {
+void run_trial_phases(const TrialSetting& setting) {
   const auto goals = judged_goals(setting.trial.scenario.name, setting.trial.scenario);
   if (!goals) return setting.board.report({.error = goals.error().message});
   TrialPhases phases(setting, *goals);

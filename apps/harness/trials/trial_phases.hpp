@@ -1,5 +1,5 @@
-// play_trial() runs one trial, in the process that serves the trial's cluster. A trial goes through
-// these phases:
+// run_trial_phases() runs one trial, in the process that serves the trial's cluster. A trial goes
+// through these phases:
 //
 //     Start   until the framework subscribes
 //     Launch  until the framework launches a task, or its time for that runs out
@@ -8,7 +8,8 @@
 //     Alone   until the goals hold, or as much time has passed as Settle would allow
 //     Review  until there is a verdict, which ends the trial if it has found a mistake
 //     Return  the stream is ended; until the framework subscribes again or is out of time
-//     Settle  for TrialTerms::settle, and until the framework has launched a task and the goals
+//     Settle  for FrameworkTrialOptions::settle, and until the framework has launched a task and
+//     the goals
 //             hold, or the scenario's duration has passed
 //     Judge   until there is a verdict
 //
@@ -23,6 +24,6 @@ namespace meseta::harness {
 
 // Runs the trial, writes its outcome to the board, and then stops the command. The trial stops
 // early if is_asked_to_end() is true.
-void play_trial(const TrialSetting& setting);
+void run_trial_phases(const TrialSetting& setting);
 
 }  // namespace meseta::harness

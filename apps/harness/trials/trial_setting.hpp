@@ -12,7 +12,7 @@
 namespace meseta::harness {
 
 struct TrialSetting {
-  const TrialTerms& terms;
+  const FrameworkTrialOptions& options;
   const FrameworkTrial& trial;
   TrialBoard& board;
   const TrialFolder& folder;

@@ -7,15 +7,15 @@
 
 namespace meseta::harness {
 
-Transport& Border::carrier(SessionId session) {
+Transport& LiveTransport::carrier(SessionId session) {
   // Calls of the simulated operator have no session, and also use the simulated network.
   if (network_.carries(session) || !session.valid()) return network_;
   return router_;
 }
 
-void Border::open(NodeId from, NodeId peer) { network_.open(from, peer); }
+void LiveTransport::open(NodeId from, NodeId peer) { network_.open(from, peer); }
 
-void Border::send(NodeId from, SessionId session, Body message) {
+void LiveTransport::send(NodeId from, SessionId session, Body message) {
   if (message.is<Subscribed>()) {
     const FrameworkId framework = message.as<Subscribed>().framework;
     simulated_.erase(framework);
@@ -24,21 +24,21 @@ void Border::send(NodeId from, SessionId session, Body message) {
   carrier(session).send(from, session, std::move(message));
 }
 
-void Border::close(NodeId from, SessionId session) { carrier(session).close(from, session); }
+void LiveTransport::close(NodeId from, SessionId session) { carrier(session).close(from, session); }
 
-void Border::watch(NodeId from, NodeId peer, Duration interval, std::uint32_t misses_max) {
+void LiveTransport::watch(NodeId from, NodeId peer, Duration interval, std::uint32_t misses_max) {
   network_.watch(from, peer, interval, misses_max);
 }
 
-void Border::unwatch(NodeId from, NodeId peer) { network_.unwatch(from, peer); }
+void LiveTransport::unwatch(NodeId from, NodeId peer) { network_.unwatch(from, peer); }
 
-bool Border::contains(FrameworkId framework) const {
+bool LiveTransport::contains(FrameworkId framework) const {
   return framework.valid() && !simulated_.contains(framework);
 }
 
 // Returns a simulated span that lasts at least `span` in real time. It adds up to Pace::kBehindMax,
 // because the simulation may be behind when the span begins and catch up during it.
-Duration Border::stretch(Duration span) const {
+Duration LiveTransport::stretch(Duration span) const {
   return pace_.to_simulated(std::min(span, Pace::kSpanMax) + std::min(span, Pace::kBehindMax));
 }
 

@@ -1,5 +1,5 @@
-// Border is the transport of a LiveWorld. Sessions between simulated processes go through the
-// simulated network. Sessions from outside the simulation go through a SessionRouter, without
+// LiveTransport is the transport of a LiveWorld. Sessions between simulated processes go through
+// the simulated network. Sessions from outside the simulation go through a SessionRouter, without
 // latency or faults.
 //
 // Border also knows which frameworks are external: every framework that has not subscribed through
@@ -18,10 +18,10 @@ class SimNetwork;
 
 namespace meseta::harness {
 
-class Border final : public Transport, public ExternalFrameworks {
+class LiveTransport final : public Transport, public ExternalFrameworks {
  public:
   // All arguments must outlive this object.
-  Border(Loop& loop, const Clock& clock, SimNetwork& network, const Pace& pace)
+  LiveTransport(Loop& loop, const Clock& clock, SimNetwork& network, const Pace& pace)
       : network_(network), router_(loop, clock), pace_(pace) {}
 
   void open(NodeId from, NodeId peer) override;

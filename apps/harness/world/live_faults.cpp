@@ -14,7 +14,7 @@ constexpr Duration kInjectedSpanMax = days(3650);
 constexpr std::size_t kVictimsNamedMax = 16;
 
 // Returns what is wrong with the fault's kind, times or size, or an empty string if they are valid.
-std::string wrong_terms(const FaultSpec& fault, const FaultKind& kind) {
+std::string settings_problem(const FaultSpec& fault, const FaultKind& kind) {
   if (kind.of == FaultKind::Of::Frameworks) {
     return "cannot be added while the cluster runs; list it under 'faults' in the scenario";
   }
@@ -29,8 +29,8 @@ std::string wrong_terms(const FaultSpec& fault, const FaultKind& kind) {
          print_fault_size(kind, kind.size_max);
 }
 
-std::string wrong_target(const FaultSpec& fault, const FaultKind& kind, const Scenario& scenario,
-                         const Topology& topology) {
+std::string target_problem(const FaultSpec& fault, const FaultKind& kind, const Scenario& scenario,
+                           const Topology& topology) {
   int targets = 0;
   std::string name;
   for (const std::string* const target :
@@ -58,30 +58,30 @@ std::string wrong_target(const FaultSpec& fault, const FaultKind& kind, const Sc
 Result<void> check_injection(const FaultSpec& fault, const Scenario& scenario,
                              const Topology& topology) {
   const FaultKind& kind = fault_kind(fault.kind);
-  std::string wrong = wrong_terms(fault, kind);
-  if (wrong.empty()) wrong = wrong_target(fault, kind, scenario, topology);
+  std::string wrong = settings_problem(fault, kind);
+  if (wrong.empty()) wrong = target_problem(fault, kind, scenario, topology);
   if (wrong.empty()) return {};
   return refuse("a fault of kind '" + std::string(kind.name) + "' " + wrong);
 }
 
-void tell_of_fault(FrameworkObserver& framework_observer, const ScenarioComponents& cast,
-                   const Fault& fault, bool begins) {
+void report_fault(FrameworkObserver& framework_observer, const ScenarioComponents& cast,
+                  const Fault& fault, bool begins) {
   const std::string what = "the fault '" + std::string(fault_kind(fault.kind).name) +
                            (begins ? "' hits " : "' ends for ");
   if (fault.role != Boot::Role::Master && fault.victims.size() > kVictimsNamedMax) {
     const char* const noun = fault.role == Boot::Role::Agent ? " agents" : " frameworks";
-    return framework_observer.happened(what + std::to_string(fault.victims.size()) + noun, "");
+    return framework_observer.on_fault(what + std::to_string(fault.victims.size()) + noun, "");
   }
   if (fault.victims.empty() && begins)
-    framework_observer.happened(what + "nothing, as there is no leader", "");
+    framework_observer.on_fault(what + "nothing, as there is no leader", "");
   for (const std::uint32_t victim : fault.victims) {
     if (fault.role == Boot::Role::Agent) {
       const Text& hostname = cast.agent(victim)->hostname;
-      framework_observer.happened(what + "agent " + hostname.str(), hostname.view());
+      framework_observer.on_fault(what + "agent " + hostname.str(), hostname.view());
     } else if (fault.role == Boot::Role::Master) {
-      framework_observer.happened(what + "master " + std::to_string(victim), "");
+      framework_observer.on_fault(what + "master " + std::to_string(victim), "");
     } else {
-      framework_observer.happened(what + "framework " + cast.framework(victim)->name.str(), "");
+      framework_observer.on_fault(what + "framework " + cast.framework(victim)->name.str(), "");
     }
   }
 }

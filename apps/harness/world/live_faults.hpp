@@ -13,7 +13,7 @@ namespace meseta::harness {
 [[nodiscard]] Result<void> check_injection(const FaultSpec& fault, const Scenario& scenario,
                                            const Topology& topology);
 
-void tell_of_fault(FrameworkObserver& framework_observer, const ScenarioComponents& cast,
-                   const Fault& fault, bool begins);
+void report_fault(FrameworkObserver& framework_observer, const ScenarioComponents& cast,
+                  const Fault& fault, bool begins);
 
 }  // namespace meseta::harness

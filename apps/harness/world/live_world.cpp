@@ -74,13 +74,13 @@ class LiveWorld::Parts final : public WorldHost,
   }
 
   void attach() const { loop().attach(*transport_, store(), launcher()); }
-  void show(const Handled& what, std::span<const Want> wants) const;
+  void notify_observers(const Handled& what, std::span<const Want> wants) const;
   bool advance(Time until);
   void follow_leader();
   void set_leader(Leader leader);
   void at(Time instant, std::function<void()> work);
   void start_scenario();
-  void keep_up(Time real);
+  void maintain(Time real);
 
   Scenario scenario_;
   const Clock& real_;
@@ -93,7 +93,7 @@ class LiveWorld::Parts final : public WorldHost,
   std::unique_ptr<World> plain_;
   std::unique_ptr<planning::Simulation> measured_;
 
-  std::unique_ptr<Border> border_;
+  std::unique_ptr<LiveTransport> border_;
   Transport* transport_ = nullptr;
   Hooks hooks_;
   std::vector<Observer*> observers_;  // The observers. forget() replaces an entry with null.
@@ -101,10 +101,10 @@ class LiveWorld::Parts final : public WorldHost,
   Leader leader_;
   std::uint64_t terms_ = 0;
   // An Elected event that has not been passed to the observers yet.
-  std::optional<Election> unseen_;
+  std::optional<Election> unreported_election_;
   Agenda::DoerId doer_ = 0;
   std::map<std::uint64_t, std::function<void()>> timers_;
-  std::uint64_t timers_made_ = 0;
+  std::uint64_t timers_created_ = 0;
   std::optional<Time> begun_;
   // The faults that were injected before the scenario started.
   std::vector<FaultSpec> early_faults_;
@@ -112,7 +112,7 @@ class LiveWorld::Parts final : public WorldHost,
   std::uint32_t changes_due_ = 0;
   bool between_turns_ = false;
   Time next_upkeep_;
-  std::size_t violations_told_ = 0;
+  std::size_t violations_reported_ = 0;
 };
 
 LiveWorld::Parts::Parts(Scenario scenario, const Clock& real, const Options& options)
@@ -136,7 +136,7 @@ LiveWorld::Parts::Parts(Scenario scenario, const Clock& real, const Options& opt
             .observer = this, .goals = *options.goals, .host = this, .start = start},
         progress_);
   }
-  border_ = std::make_unique<Border>(loop(), *this, network(), pace_);
+  border_ = std::make_unique<LiveTransport>(loop(), *this, network(), pace_);
   transport_ = border_.get();
   attach();
   doer_ = agenda().enroll(*this);
@@ -188,11 +188,11 @@ ProcessComponent LiveWorld::Parts::make_agent(std::uint32_t index) {
 }
 
 void LiveWorld::Parts::handled(const Handled& what, std::span<const Want> wants) {
-  if (!what.event.body.is<Elected>()) return show(what, wants);
-  unseen_ = Election{what, {wants.begin(), wants.end()}};
+  if (!what.event.body.is<Elected>()) return notify_observers(what, wants);
+  unreported_election_ = Election{what, {wants.begin(), wants.end()}};
 }
 
-void LiveWorld::Parts::show(const Handled& what, std::span<const Want> wants) const {
+void LiveWorld::Parts::notify_observers(const Handled& what, std::span<const Want> wants) const {
   for (Observer* const observer : observers_) {
     if (observer != nullptr) observer->handled(what, wants);
   }
@@ -201,9 +201,9 @@ void LiveWorld::Parts::show(const Handled& what, std::span<const Want> wants) co
 bool LiveWorld::Parts::advance(Time until) {
   if (!step(until)) return false;
   follow_leader();
-  if (unseen_) {
-    show(unseen_->event, unseen_->wants);
-    unseen_.reset();
+  if (unreported_election_) {
+    notify_observers(unreported_election_->event, unreported_election_->wants);
+    unreported_election_.reset();
   }
   return true;
 }
@@ -234,8 +234,8 @@ void LiveWorld::Parts::follow_leader() {
 }
 
 void LiveWorld::Parts::at(Time instant, std::function<void()> work) {
-  timers_.emplace(++timers_made_, std::move(work));
-  agenda().add(doer_, std::max(instant, world().now()), timers_made_);
+  timers_.emplace(++timers_created_, std::move(work));
+  agenda().add(doer_, std::max(instant, world().now()), timers_created_);
   if (between_turns_ && hooks_.wake) hooks_.wake();
 }
 
@@ -243,7 +243,7 @@ void LiveWorld::Parts::start_scenario() {
   begin_run();
   if (options_.framework_observer != nullptr) {
     faults()->plan().set_listener([this](const Fault& fault, bool begins) {
-      tell_of_fault(*options_.framework_observer, world().cast(), fault, begins);
+      report_fault(*options_.framework_observer, world().cast(), fault, begins);
     });
   }
   for (const FaultSpec& fault : std::exchange(early_faults_, {})) add_fault(fault);
@@ -253,14 +253,14 @@ void LiveWorld::Parts::start_scenario() {
   }
 }
 
-void LiveWorld::Parts::keep_up(Time real) {
+void LiveWorld::Parts::maintain(Time real) {
   next_upkeep_ = real + kUpkeepInterval;
   inspect();
   store().compact_registry(world().now() - Duration{fault_kind(Trouble::RestoreRegistry).size_max});
-  if (const auto speed = pace_.take_lag(real); speed && hooks_.lags) hooks_.lags(*speed);
-  if (!hooks_.violated) return;
+  if (const auto speed = pace_.take_lag(real); speed && hooks_.on_lag) hooks_.on_lag(*speed);
+  if (!hooks_.on_violation) return;
   const std::vector<std::string> found = world().violations();
-  while (violations_told_ < found.size()) hooks_.violated(found[violations_told_++]);
+  while (violations_reported_ < found.size()) hooks_.on_violation(found[violations_reported_++]);
 }
 
 LiveWorld::LiveWorld(const Scenario& scenario, const Clock& real, const Options& options)
@@ -314,9 +314,9 @@ Time LiveWorld::turn() {
   for (unsigned steps = 1; p.advance(until); ++steps) {
     if (steps % kStepsPerClockRead == 0 && p.real_.now() - real >= kTurnMax) break;
   }
-  if (real >= p.next_upkeep_) p.keep_up(real);
+  if (real >= p.next_upkeep_) p.maintain(real);
   p.between_turns_ = true;
-  return std::min(p.pace_.when(p.next()), real + kSleepMax);
+  return std::min(p.pace_.real_time_of(p.next()), real + kSleepMax);
 }
 
 void LiveWorld::after(Duration span, std::function<void()> work) {
@@ -361,7 +361,7 @@ std::uint32_t LiveWorld::faults_pending() const {
   return static_cast<std::uint32_t>(scenario().faults.size() + parts_->early_faults_.size());
 }
 
-bool LiveWorld::calm() const {
+bool LiveWorld::has_recovered() const {
   const Master* const master = leader().master.get();
   if (master == nullptr || parts_->changes_due_ > 0) return false;
   if (parts_->faults() != nullptr && world().faults().active() > 0) return false;
@@ -390,7 +390,7 @@ Time LiveWorld::now() const { return parts_->now(); }
 std::int64_t LiveWorld::speed_milli() const { return parts_->pace_.speed_milli(); }
 Duration LiveWorld::to_simulated(Duration real) const { return parts_->pace_.to_simulated(real); }
 Duration LiveWorld::to_real(Duration simulated) const { return parts_->pace_.to_real(simulated); }
-Duration LiveWorld::lost() const { return parts_->pace_.lost(); }
+Duration LiveWorld::total_lag() const { return parts_->pace_.total_lag(); }
 const LiveWorld::Leader& LiveWorld::leader() const { return parts_->leader_; }
 NodeId LiveWorld::agent_node(std::uint32_t index) const {
   return parts_->processes().seat(Boot::Role::Agent, index).node;

@@ -73,9 +73,9 @@ class LiveWorld {
     std::function<void()> wake;
     // Called at most once a minute if the machine cannot keep up, with the speed that was actually
     // reached.
-    std::function<void(std::int64_t speed_milli)> lags;
+    std::function<void(std::int64_t speed_milli)> on_lag;
     // Called when a checker has found a violated invariant, which is a bug in Meseta.
-    std::function<void(const std::string& what)> violated;
+    std::function<void(const std::string& what)> on_violation;
   };
 
   // Copies the scenario. `real` and the objects that the options point to must outlive the world.
@@ -113,7 +113,7 @@ class LiveWorld {
   [[nodiscard]] Duration to_real(Duration simulated) const;
   // Returns the total real time by which the simulation has fallen behind because the machine was
   // too slow.
-  [[nodiscard]] Duration lost() const;
+  [[nodiscard]] Duration total_lag() const;
   // Calls `work` once, between two events, after `span` of simulated time. after() itself may be
   // called during an event.
   void after(Duration span, std::function<void()> work);
@@ -144,7 +144,7 @@ class LiveWorld {
   // Returns true if the cluster has recovered: there is a leader, no fault is active, all running
   // agents have registered, and the master waits for no agent. Agents that were marked gone are
   // ignored.
-  [[nodiscard]] bool calm() const;
+  [[nodiscard]] bool has_recovered() const;
 
   [[nodiscard]] std::vector<std::string> violations() const;
   // Returns the figures from begin() until now. This may only be called if Options::goals was set.

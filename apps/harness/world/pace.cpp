@@ -29,14 +29,14 @@ Duration Pace::to_real(Duration simulated) const {
       static_cast<std::int64_t>((Int128{simulated.ns} * 1000 + speed_milli_ - 1) / speed_milli_)};
 }
 
-Time Pace::when(Time simulated) const {
+Time Pace::real_time_of(Time simulated) const {
   return real_ + to_real(std::min(simulated - simulated_, kSpanMax));
 }
 
 Time Pace::due(Time real, Time next) {
-  if (const Duration excess = real - when(next) - kBehindMax; excess > Duration{}) {
+  if (const Duration excess = real - real_time_of(next) - kBehindMax; excess > Duration{}) {
     real_ = real_ + excess;
-    lost_ = lost_ + excess;
+    total_lag_ = total_lag_ + excess;
   }
   const Duration age = to_simulated(real - real_);
   if (age < kSpanMax) return simulated_ + age;
@@ -49,7 +49,7 @@ std::optional<std::int64_t> Pace::take_lag(Time real) {
   const Duration window = real - measured_;
   if (window < kLagWindow) return std::nullopt;
   measured_ = real;
-  const Duration lost = std::min(window, lost_ - std::exchange(lost_before_, lost_));
+  const Duration lost = std::min(window, total_lag_ - std::exchange(lag_before_, total_lag_));
   if (lost < window / 5 || real < quiet_until_) return std::nullopt;
   quiet_until_ = real + minutes(1);
   return static_cast<std::int64_t>(Int128{speed_milli_} * (window - lost).ns / window.ns);

@@ -27,12 +27,12 @@ class Pace {
   // of the earliest event that has not been handled.
   [[nodiscard]] Time due(Time real, Time next);
   // Returns the earliest real time at which the time `simulated` is due.
-  [[nodiscard]] Time when(Time simulated) const;
+  [[nodiscard]] Time real_time_of(Time simulated) const;
 
   [[nodiscard]] std::int64_t speed_milli() const { return speed_milli_; }
   [[nodiscard]] Duration to_simulated(Duration real) const;
   [[nodiscard]] Duration to_real(Duration simulated) const;
-  [[nodiscard]] Duration lost() const { return lost_; }
+  [[nodiscard]] Duration total_lag() const { return total_lag_; }
   // Returns the actual speed over the last few seconds if it was at least 20% too low, and
   // otherwise nothing. A value is returned at most once a minute.
   [[nodiscard]] std::optional<std::int64_t> take_lag(Time real);
@@ -41,11 +41,11 @@ class Pace {
   std::int64_t speed_milli_;
   Time real_;  // The real time that corresponds to the simulated time `simulated_`.
   Time simulated_;
-  Duration lost_;
-  // The real time of the last measurement by take_lag(). `lost_before_` is the value that `lost_`
-  // had then.
+  Duration total_lag_;
+  // The real time of the last measurement by take_lag(). `lag_before_` is the value that
+  // `total_lag_` had then.
   Time measured_;
-  Duration lost_before_;
+  Duration lag_before_;
   Time quiet_until_;
 };
 

@@ -37,7 +37,7 @@ TEST(Judge, ANewIdIsRightAfterALostAnswerOrARemoval) {
   JudgeBench c;
   c.run("t");
   c.event(FrameworkError{Text("Framework has been removed")});
-  c.judge.disconnected(c.link);
+  c.judge.on_disconnect(c.link);
   c.subscribe(2, kLost);
   c.subscribe(3);
   c.come_back(3);
@@ -81,7 +81,7 @@ TEST(Judge, RefusedCallsAreNotReportedAsNeverMade) {
   JudgeBench c;
   c.launch("t", kLost);
   c.come_back();
-  c.judge.refused(400, "wrong Mesos-Stream-Id");
+  c.judge.on_refusal(400, "wrong Mesos-Stream-Id");
   c.expect("does-not-reconcile", "wrong Mesos-Stream-Id");
 }
 
@@ -101,7 +101,7 @@ TEST(Judge, ARedirectThatIsNotFollowedIsNamed) {
   JudgeBench c;
   c.run("t");
   c.end_stream();
-  c.judge.refused(307, "This master is not the leader");
+  c.judge.on_refusal(307, "This master is not the leader");
   c.expect("does-not-resubscribe", "Location");
 }
 
@@ -214,7 +214,7 @@ TEST(Judge, AFailureStatusAfterTeardownNeedsAFaultOrAFailedTask) {
     c.call(Teardown{});
     c.exit({.status = 1});
     EXPECT_EQ(c.rules(), rules);
-    EXPECT_TRUE(c.verdict.gave_up);
+    EXPECT_TRUE(c.verdict.abandoned);
   }
 }
 
@@ -222,12 +222,12 @@ TEST(Judge, ATeardownAfterAFaultIsGivingUpUnlessTheWorkIsDone) {
   for (const auto& [fault, done] : {std::pair{true, false}, {true, true}, {false, false}}) {
     JudgeBench c;
     c.run("t");
-    if (fault) c.judge.happened("the master fails over", "");
+    if (fault) c.judge.on_fault("the master fails over", "");
     if (done) c.finish("t");
     c.call(Teardown{});
     c.exit({});
     EXPECT_EQ(c.rules(), "");
-    EXPECT_EQ(c.verdict.gave_up, fault && !done);
+    EXPECT_EQ(c.verdict.abandoned, fault && !done);
   }
 }
 
@@ -297,21 +297,21 @@ TEST(Judge, NoFailoverTimeoutExcusesNoOtherCrash) {
   JudgeBench c;
   c.subscribe(1, kArrives, {});
   c.run("t");
-  c.judge.happened("an update arrives twice", "a-1");
+  c.judge.on_fault("an update arrives twice", "a-1");
   c.exit({.status = 1});
   EXPECT_EQ(c.rules(), "crashed");
 }
 
 TEST(Judge, ASparedFrameworkIsJudgedOnTheStreamThatItHas) {
   JudgeBench c;
-  EXPECT_FALSE(c.judge.spare_streams());
+  EXPECT_FALSE(c.judge.keep_streams_open());
   c.subscribe(1, kArrives, {});
   c.run("t");
   c.tell("t", State::Lost);
   c.launch("lost", kLost);
   c.run("u");
   c.tell("u", State::Running, 5);
-  EXPECT_TRUE(c.judge.spare_streams());
+  EXPECT_TRUE(c.judge.keep_streams_open());
   EXPECT_EQ(c.rules(), "does-not-acknowledge ends-with-stream?");
 }
 

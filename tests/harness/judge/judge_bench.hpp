@@ -31,7 +31,7 @@ class JudgeBench {
                .tasks_max = tasks_max,
                .shares_cluster = shared,
                .elapsed = [this] { return now_ - Time{} + stalled; },
-               .wants = 2,
+               .wanted_tasks = 2,
                .duration = seconds(100),
                .simulated = [this] { return now_ - (Time{} + hours(1)); }}) {
     judge.command_started();
@@ -40,11 +40,11 @@ class JudgeBench {
 
   template <class T>
   void call(T body, FrameworkObserver::Fate fate = kArrives) {
-    judge.called(link, bodies_.make(std::move(body)), fate);
+    judge.on_call(link, bodies_.make(std::move(body)), fate);
   }
   template <class T>
   void event(T body, FrameworkObserver::Fate fate = kArrives) {
-    judge.told(link, bodies_.make(std::move(body)), fate);
+    judge.on_event(link, bodies_.make(std::move(body)), fate);
   }
   void wait(Duration span) { now_ = now_ + span; }
   void subscribe(std::uint32_t id = 1, FrameworkObserver::Fate answer = kArrives,
@@ -59,7 +59,7 @@ class JudgeBench {
     call(launch_on({}, {make_ref<TaskInfo>(TaskInfo{.name = Text(id)})}), fate);
   }
   void is(const std::string& id, State state, const char* host = "a-1") {
-    judge.task_is({link.framework, Text(id), host}, state);
+    judge.on_task_state({link.framework, Text(id), host}, state);
   }
   void tell(const std::string& id, State state, std::uint64_t uuid = 0,
             FrameworkObserver::Fate fate = kArrives) {
@@ -94,7 +94,7 @@ class JudgeBench {
   void end_stream() {
     wait(seconds(10));
     judge.stream_ended();
-    judge.disconnected(link);
+    judge.on_disconnect(link);
     deadline_ = now_ + seconds(20);
   }
   void come_back(std::uint32_t id = 1) {
@@ -103,16 +103,16 @@ class JudgeBench {
     subscribe(id);
   }
   void cut_stream() {
-    judge.happened("its stream breaks", "");
-    judge.disconnected({.number = link.number, .framework = link.framework, .cut = true});
+    judge.on_fault("its stream breaks", "");
+    judge.on_disconnect({.number = link.number, .framework = link.framework, .was_cut_off = true});
   }
   void restart() {
     judge.command_killed();
-    judge.disconnected(link);
+    judge.on_disconnect(link);
     judge.command_started();
   }
   void exit(Judge::Exit how) {
-    judge.disconnected(link);
+    judge.on_disconnect(link);
     judge.command_exited(how);
   }
 
@@ -124,7 +124,7 @@ class JudgeBench {
       if (!given) continue;
       verdict = *given;
       findings = given->findings;
-      std::string all = given->untested.empty() ? "" : "untested";
+      std::string all = given->untested_reason.empty() ? "" : "untested";
       for (const Finding& one : findings)
         all += (all.empty() ? "" : " ") + one.rule + (one.warning ? "?" : "");
       return all;

@@ -17,7 +17,7 @@ TEST(Judge, ARefusedLaunchIsATest) {
 TEST(Judge, ALaunchThatAFaultKeptInTheFrameworkIsATest) {
   for (const bool fault : {true, false}) {
     JudgeBench c;
-    if (fault) c.judge.happened("its stream breaks", "");
+    if (fault) c.judge.on_fault("its stream breaks", "");
     c.ask("t");
     c.call(Teardown{});
     c.exit({});
@@ -40,9 +40,9 @@ TEST(Judge, NoLaunchIsNoFailureAndNamesWhatWasDeclined) {
   c.call(launch_on({OfferId{1, 2, {}}}, {}));
   c.exit({.status = 1});
   EXPECT_EQ(c.rules(), "untested");
-  EXPECT_TRUE(c.verdict.untested.ends_with(
+  EXPECT_TRUE(c.verdict.untested_reason.ends_with(
       "it declined 3 offers, the largest of which had cpus:4;mem:32; it ended with status 1"))
-      << c.verdict.untested;
+      << c.verdict.untested_reason;
 }
 
 TEST(Judge, ACrashAtAFaultNeedsNoLaunch) {
@@ -130,7 +130,7 @@ TEST(Judge, OnlyUnansweredOffersAreHeld) {
 TEST(Judge, RetriesNeedAPause) {
   JudgeBench c;
   c.run("t");
-  for (int i = 0; i < 50; ++i) c.judge.refused(503, "no leader");
+  for (int i = 0; i < 50; ++i) c.judge.on_refusal(503, "no leader");
   c.come_back();
   EXPECT_EQ(c.rules(), "no-backoff?");
 }
@@ -139,7 +139,7 @@ TEST(Judge, ABusyMachineDoesNotShortenAPause) {
   JudgeBench c;
   c.run("t");
   for (int i = 0; i < 50; ++i) {
-    c.judge.refused(503, "no leader");
+    c.judge.on_refusal(503, "no leader");
     c.wait(milliseconds(10));
     c.stalled = c.stalled + milliseconds(90);
   }
@@ -151,8 +151,8 @@ TEST(Judge, ARefusedAnswerToEachOfferIsNoRetry) {
   JudgeBench c;
   c.run("t");
   for (std::uint32_t n = 1; n <= 100; ++n) c.event(Offers{{Offer{.id = {1, n, {}}}}});
-  c.judge.disconnected(c.link);
-  for (int i = 0; i < 100; ++i) c.judge.refused(503, "no leader");
+  c.judge.on_disconnect(c.link);
+  for (int i = 0; i < 100; ++i) c.judge.on_refusal(503, "no leader");
   c.come_back();
   EXPECT_EQ(c.rules(), "");
 }

@@ -8,8 +8,8 @@ TEST(Judge, AStoryHasTheLaunchTheFaultsOfItsAgentAndTheTruth) {
   JudgeBench c("external.tasks.running == 1");
   c.run("t");
   c.wait(seconds(2));
-  c.judge.happened("a-2 is lost", "a-2");
-  c.judge.happened("a-1 is lost", "a-1");
+  c.judge.on_fault("a-2 is lost", "a-2");
+  c.judge.on_fault("a-1 is lost", "a-1");
   c.is("t", State::Lost);
   c.tell("t", State::Lost, 0, kLost);
   c.come_back();
@@ -29,9 +29,9 @@ TEST(Judge, AStoryHasTheLaunchTheFaultsOfItsAgentAndTheTruth) {
 
 TEST(Judge, FaultsOfAgentsDoNotPushAFailoverOutOfAStory) {
   JudgeBench c;
-  c.judge.happened("the master fails over", "");
-  for (const char* host : {"a-1", "a-2", "a-3"}) c.judge.happened("an agent is lost", host);
-  c.judge.refused(503, "no leader\n");
+  c.judge.on_fault("the master fails over", "");
+  for (const char* host : {"a-1", "a-2", "a-3"}) c.judge.on_fault("an agent is lost", host);
+  c.judge.on_refusal(503, "no leader\n");
   c.exit({.status = 1});
   ASSERT_EQ(c.rules(), "crashed");
   EXPECT_EQ(c.findings[0].story.at(2), "  0.0 s  the master fails over");
@@ -40,7 +40,7 @@ TEST(Judge, FaultsOfAgentsDoNotPushAFailoverOutOfAStory) {
 
 TEST(Judge, AStoryHasTheFailoverThatTookALaunch) {
   JudgeBench c;
-  c.judge.happened("the master fails over", "");
+  c.judge.on_fault("the master fails over", "");
   c.link.number = 0;
   c.launch("t", kLost);
   c.link.number = 1;

@@ -60,7 +60,7 @@ class PlayedRun final : public FrameworkObserver, public RemoteSession {
     const auto interpose = [this](Transport& outer) -> Transport& {
       return live_.interpose(outer);
     };
-    played_ = *PlayedTasks::create(
+    played_ = *SimulatedTasks::create(
         {live_.world(), live_.loop(), live_.launcher(), live_.externals(), interpose}, seed, this);
     live_.begin();
     session_ = live_.router().accept(*this, live_.leader().node);
@@ -152,7 +152,7 @@ class PlayedRun final : public FrameworkObserver, public RemoteSession {
   }
   void closed() override {}
 
-  void task_is(const Task& task, TaskState state) override {
+  void on_task_state(const Task& task, TaskState state) override {
     EXPECT_FALSE(ended.contains(task.id)) << task.id.str();
     EXPECT_EQ(living.contains(task.id), state != TaskState::Staging) << task.id.str();
     living.erase(task.id);
@@ -163,7 +163,7 @@ class PlayedRun final : public FrameworkObserver, public RemoteSession {
   DiskFiles files_;
   SimClock real_{Time{} + days(20'000)};
   LiveWorld live_;
-  std::unique_ptr<PlayedTasks> played_;
+  std::unique_ptr<SimulatedTasks> played_;
   SessionId session_;
   std::vector<Offer> offers_;
   std::vector<Ack> acks_;
@@ -181,7 +181,7 @@ std::map<Text, TaskState> tasks_of_played_agents(const World& world) {
   return tasks;
 }
 
-TEST(PlayedTasks, TheObserverAndTheAgentsAgreeAfterAnyFaults) {
+TEST(SimulatedTasks, TheObserverAndTheAgentsAgreeAfterAnyFaults) {
   std::set<TaskState> ends;
   std::size_t survivors = 0;
   for (std::uint64_t seed = 1; seed <= 24 && !HasFailure(); ++seed) {
@@ -206,7 +206,7 @@ TEST(PlayedTasks, TheObserverAndTheAgentsAgreeAfterAnyFaults) {
             (std::set{TaskState::Finished, TaskState::Failed, TaskState::Killed, TaskState::Lost}));
 }
 
-TEST(PlayedTasks, AnIdleExecutorExitsAfterARealMinute) {
+TEST(SimulatedTasks, AnIdleExecutorExitsAfterARealMinute) {
   constexpr int kSpeed = 10;
   PlayedRun run(1, kSpeed);
   const auto all_free = [&] {

@@ -36,7 +36,7 @@ TEST(FairClock, WaitingSlowsItToATenthAtMost) {
 // On 2 processors and 4 GB, of 64.
 std::size_t admitted(const TrialLoad& each) {
   std::vector<TrialLoad> running;
-  MachineRoom room{.cpus_milli = 2'000, .free_bytes = 4'096 * kMegabyte};
+  MachineCapacity room{.cpus_milli = 2'000, .free_bytes = 4'096 * kMegabyte};
   while (running.size() < 64 && has_room(room, running, each.memory_bytes)) {
     running.push_back(each);
     room.free_bytes -= each.memory_bytes;
@@ -44,23 +44,23 @@ std::size_t admitted(const TrialLoad& each) {
   return running.size();
 }
 
-TEST(MachineRoom, SmallTrialsAndThoseThatSleepAllRun) {
+TEST(MachineCapacity, SmallTrialsAndThoseThatSleepAllRun) {
   EXPECT_EQ(admitted({.subscribed = true, .ran_milli = 10, .memory_bytes = 20 * kMegabyte}), 64);
   EXPECT_EQ(admitted({.subscribed = false}), 64);
 }
 
-TEST(MachineRoom, LargeAndBusyTrialsTakeTurns) {
+TEST(MachineCapacity, LargeAndBusyTrialsTakeTurns) {
   EXPECT_EQ(admitted({.subscribed = true, .memory_bytes = 500 * kMegabyte}), 5);
   EXPECT_EQ(admitted({.subscribed = true, .ran_milli = 200}), 7);
   EXPECT_EQ(admitted({.ran_milli = 500, .waited_milli = 500}), 4);
 }
 
-TEST(MachineRoom, ACrowdedMachineStillMakesProgress) {
+TEST(MachineCapacity, ACrowdedMachineStillMakesProgress) {
   EXPECT_EQ(admitted({.subscribed = true, .waited_milli = 900}), 2);
   EXPECT_EQ(admitted({.memory_bytes = 9'000 * kMegabyte}), 1);
 }
 
-TEST(MachineRoom, TheTightestCgroupOfEitherVersionCounts) {
+TEST(MachineCapacity, TheTightestCgroupOfEitherVersionCounts) {
   const auto folder = TemporaryFolder::make().value();
   const auto write = [&](const std::string& name, const char* text) {
     const std::filesystem::path path = folder->path() + name;
@@ -68,8 +68,8 @@ TEST(MachineRoom, TheTightestCgroupOfEitherVersionCounts) {
     std::ofstream(path) << text << "\n";
   };
   const auto expect = [&](std::int64_t cpus_milli, std::int64_t free_bytes) {
-    EXPECT_EQ(read_machine_room(folder->path()).cpus_milli, cpus_milli);
-    EXPECT_EQ(read_machine_room(folder->path()).free_bytes, free_bytes);
+    EXPECT_EQ(read_machine_capacity(folder->path()).cpus_milli, cpus_milli);
+    EXPECT_EQ(read_machine_capacity(folder->path()).free_bytes, free_bytes);
   };
   write("/proc/meminfo", "MemFree: 1 kB\nMemAvailable:   10 kB");
   write("/proc/self/cgroup", "4:memory:/c\n2:cpu,cpuacct:/c\n0::/a/b");

@@ -13,14 +13,14 @@ void SchedulerTap::report_refused(const HttpRequest& request, const HttpResponse
   if (!encoding) return;
   auto call = api::read_scheduler_call(request.body, *encoding,
                                        [](FrameworkId) { return api::TaskDefaults(); });
-  if (call) missed(*std::move(call), false);
+  if (call) report_missed_call(*std::move(call), false);
 }
 
 void SchedulerTap::report_dropped(std::string_view name, std::string_view body) {
   using CallKind = api::v0::DriverCall::Kind;
   const auto message = api::v0::translate_call(name, body);
   if (!message || (message->kind != CallKind::Other && message->kind != CallKind::Teardown)) return;
-  if (auto call = api::v0::read_call(*message, {})) missed(*std::move(call), true);
+  if (auto call = api::v0::read_call(*message, {})) report_missed_call(*std::move(call), true);
 }
 
 }  // namespace meseta

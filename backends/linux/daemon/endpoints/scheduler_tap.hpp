@@ -38,10 +38,10 @@ class SchedulerTap {
   virtual void on_refused(unsigned status, std::string_view why) = 0;
   // Called for a valid call that did not reach any session, such as a call that was sent to a
   // former leader.
-  virtual void missed(api::SchedulerCall call, bool v0) = 0;
+  virtual void report_missed_call(api::SchedulerCall call, bool v0) = 0;
 
   // report_refused() reports a refused v1 request to on_refused() and, if the call parses, to
-  // missed(). report_dropped() reports a dropped v0 message to missed().
+  // report_missed_call(). report_dropped() reports a dropped v0 message to report_missed_call().
   void report_refused(const HttpRequest& request, const HttpResponse& answer);
   void report_dropped(std::string_view name, std::string_view body);
 };
