@@ -26,7 +26,7 @@ namespace meseta::cli {
 
 namespace {
 
-std::vector<Command>& known() {
+std::vector<Command>& known_commands() {
   static std::vector<Command> commands{
       run_command(),         plan_command(),         plan_fit_command(),    plan_size_command(),
       plan_drain_command(),  plan_compact_command(), plan_shrink_command(), plan_buy_command(),
@@ -46,14 +46,14 @@ void join_name(std::vector<std::string>& arguments) {
   // Do not treat a URL as the second word, because the error about an unknown subcommand would then
   // print the URL's password.
   if (first[1].find("://") != std::string::npos) return;
-  const bool has_verbs = std::any_of(known().begin(), known().end(), [&](const Command& command) {
-    return command.line->command.starts_with(*first + " ");
-  });
+  const bool has_verbs = std::any_of(
+      known_commands().begin(), known_commands().end(),
+      [&](const Command& command) { return command.line->command.starts_with(*first + " "); });
   if (!has_verbs) return;
   // The second word may instead be a positional argument of the first, as in `fault new_leader`.
-  const CommandLine* const group = line_named(*first, known());
+  const CommandLine* const group = line_named(*first, known_commands());
   const bool is_verb =
-      first[1] == "list" || line_named(*first + " " + first[1], known()) != nullptr;
+      first[1] == "list" || line_named(*first + " " + first[1], known_commands()) != nullptr;
   if (!is_verb && group != nullptr && !group->argument.empty()) return;
   // `quota list`, for example, means the same as `quota` alone, so `list` is dropped.
   if (first[1] != "list") *first += " " + first[1];
@@ -90,9 +90,11 @@ bool are_own_arguments(const std::vector<std::string>& arguments) {
 
 }  // namespace
 
-std::span<const Command> commands() { return known(); }
+std::span<const Command> commands() { return known_commands(); }
 
-void add_command(const Command& command) { known().insert(known().end() - 2, command); }
+void add_command(const Command& command) {
+  known_commands().insert(known_commands().end() - 2, command);
+}
 
 std::string unknown_subcommand(const std::string& name) {
   std::vector<std::string> names;

@@ -71,8 +71,8 @@ std::string help_of(const Command& command, bool with_all_flags) {
     more = "Flags for the address, credential and TLS: meseta help connection";
   }
   if (!with_all_flags) {
-    const std::size_t hidden =
-        std::erase_if(shown.flags, [&](const Flag& flag) { return !is_shown_at_once(line, flag); });
+    const std::size_t hidden = std::erase_if(
+        shown.flags, [&](const Flag& flag) { return !is_shown_by_default(line, flag); });
     if (hidden > 0) {
       more = "More flags (" + std::to_string(hidden) + "): meseta help " + line.command + " --all" +
              (more.empty() ? "" : "\n" + more);

@@ -11,7 +11,7 @@ namespace {
 
 int write_manual(const Flags& flags) {
   const std::string& folder = flags.argument();
-  if (const auto made = make_folder(folder); !made) return bad_input(made.error().message);
+  if (const auto created = make_folder(folder); !created) return bad_input(created.error().message);
   if (flags.has("markdown")) {
     const auto written = write_file(folder + "/commands.md", command_reference(commands()));
     return written ? Met : bad_input(written.error().message);

@@ -20,7 +20,7 @@ namespace {
 // A simulation soon needs freed memory again, so no memory is returned to the kernel. `meseta
 // check` runs thousands of small simulations in a row, and each allocates the same records of up to
 // 1 MiB, so blocks up to that size stay in the thread's cache.
-constexpr const char* kForSimulations =
+constexpr const char* kSimulationMallocConf =
     "thp:always,metadata_thp:auto,dirty_decay_ms:-1,muzzy_decay_ms:-1,lg_tcache_max:20,"
     "lg_extent_max_active_fit:64";
 
@@ -29,21 +29,22 @@ constexpr const char* kForSimulations =
 // own pages. Freed memory is returned to the kernel within five seconds. A background thread
 // returns it, because an idle daemon never calls the allocator, and a busy daemon should not have
 // to wait.
-constexpr const char* kForDaemons =
+constexpr const char* kDaemonMallocConf =
     "thp:never,narenas:2,dirty_decay_ms:5000,muzzy_decay_ms:0,lg_extent_max_active_fit:64,"
     "background_thread:true,max_background_threads:1";
 
-// The jemalloc options for long-running client commands. They equal kForDaemons, except that there
-// is no background thread: `up --detach` forks, and a child process does not inherit threads.
-constexpr const char* kForClients =
+// The jemalloc options for long-running client commands. They equal kDaemonMallocConf, except that
+// there is no background thread: `up --detach` forks, and a child process does not inherit threads.
+constexpr const char* kClientMallocConf =
     "thp:never,narenas:2,dirty_decay_ms:5000,muzzy_decay_ms:0,lg_extent_max_active_fit:64";
 
-// The names of the programs and subcommands that use kForDaemons. `daemon` is the name of the
+// The names of the programs and subcommands that use kDaemonMallocConf. `daemon` is the name of the
 // benchmark for daemons.
 constexpr std::array<std::string_view, 8> kDaemons{
     "master",      "agent",       "local",  "mesos-master",
     "mesos-agent", "mesos-slave", "daemon", "mesos-init-wrapper"};
-// The subcommands that use kForClients. They are not daemons, but they can run and wait for days.
+// The subcommands that use kClientMallocConf. They are not daemons, but they can run and wait for
+// days.
 constexpr std::array<std::string_view, 6> kClients{"up",  "listings", "execute",
                                                    "top", "events",   "logs"};
 
@@ -51,7 +52,7 @@ constexpr std::array<std::string_view, 6> kClients{"up",  "listings", "execute",
 
 // NOLINTNEXTLINE(readability-identifier-naming)
 extern "C" const char* malloc_conf;
-const char* malloc_conf = kForSimulations;
+const char* malloc_conf = kSimulationMallocConf;
 
 namespace {
 
@@ -64,13 +65,13 @@ void choose_memory_options(int count, char** words, char** /*environment*/) {
     const auto is_among = [&](const auto& names) {
       return std::find(names.begin(), names.end(), name) != names.end();
     };
-    if (is_among(kDaemons)) malloc_conf = kForDaemons;
-    if (is_among(kClients)) malloc_conf = kForClients;
+    if (is_among(kDaemons)) malloc_conf = kDaemonMallocConf;
+    if (is_among(kClients)) malloc_conf = kClientMallocConf;
   }
 }
 
 // The dynamic loader calls the functions in .preinit_array before the constructors of shared
 // libraries, which already allocate memory.
-[[gnu::used, gnu::section(".preinit_array")]] const auto kBeforeLibraries = &choose_memory_options;
+[[gnu::used, gnu::section(".preinit_array")]] const auto kPreinitHook = &choose_memory_options;
 
 }  // namespace

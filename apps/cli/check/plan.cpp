@@ -26,7 +26,7 @@ namespace meseta::cli {
 namespace {
 
 // The number of seeds to run if neither --seeds nor --for is given.
-constexpr std::uint64_t kSeeds = 100;
+constexpr std::uint64_t kDefaultSeeds = 100;
 constexpr std::uint64_t kExternalSeeds = 50;
 
 Result<void> read_seeds(const Flags& flags, planning::Campaign::Options& campaign) {
@@ -125,7 +125,7 @@ Result<planning::CheckPlan> plan_check(const Flags& flags) {
                            .junit = flags.get("junit")};
   const bool external = !flags.command().empty();
   planning::Campaign::Options& campaign = plan.campaign;
-  campaign.last_seed = external ? kExternalSeeds : kSeeds;
+  campaign.last_seed = external ? kExternalSeeds : kDefaultSeeds;
   campaign.fail_fast = flags.has("fail-fast");
   TRY(read_seeds(flags, campaign));
   if (plan.history && campaign.first_seed != campaign.last_seed) {

@@ -14,17 +14,19 @@ bool is_set_but_empty(const char* variable) {
   return value != nullptr && *value == '\0';
 }
 
-std::string slip_of(const std::string& variable, const std::string& flag) {
+std::string empty_variable_text(const std::string& variable, const std::string& flag) {
   return variable + " is empty; is a shell variable unset? Unset it, or add --" + flag;
 }
 
 // Returns an error message if an environment variable is set but empty, so that a default would
 // silently be used instead. Otherwise returns an empty string.
-std::string slip_in(const CommandLine& line, const Flags& flags) {
+std::string empty_variable_error(const CommandLine& line, const Flags& flags) {
   const bool of_services = line.find("state-dir") != nullptr;
   if (of_services && !flags.has("state-dir") && !flags.has("namespace")) {
-    if (is_set_but_empty("MESETA_STATE_DIR")) return slip_of("MESETA_STATE_DIR", "state-dir");
-    if (is_set_but_empty("MESETA_NAMESPACE")) return slip_of("MESETA_NAMESPACE", "namespace");
+    if (is_set_but_empty("MESETA_STATE_DIR"))
+      return empty_variable_text("MESETA_STATE_DIR", "state-dir");
+    if (is_set_but_empty("MESETA_NAMESPACE"))
+      return empty_variable_text("MESETA_NAMESPACE", "namespace");
   }
   if (line.find("master") == nullptr || (of_services && line.command != "up")) return "";
   const auto meant = check_empty_master(flags);
@@ -36,13 +38,13 @@ std::string slip_in(const CommandLine& line, const Flags& flags) {
 Result<void> check_empty_master(const Flags& flags) {
   for (const char* const variable : {"MESETA_MASTER", "MESOS_MASTER", "MESETA_CONFIG"}) {
     if (!flags.has("master") && is_set_but_empty(variable))
-      return refuse(slip_of(variable, "master"));
+      return refuse(empty_variable_text(variable, "master"));
   }
   return {};
 }
 
 Result<void> check_empty_variables(const CommandLine& line, const Flags& flags) {
-  const std::string slip = slip_in(line, flags);
+  const std::string slip = empty_variable_error(line, flags);
   if (slip.empty()) return {};
   if (line.command == "up") {
     complain("warning: " + slip);

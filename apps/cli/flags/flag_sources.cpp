@@ -22,13 +22,13 @@ namespace meseta::cli {
 namespace {
 
 // The prefix of the variables of libprocess, which is the network library of Mesos.
-constexpr std::string_view kLibprocess = "LIBPROCESS_";
+constexpr std::string_view kLibprocessPrefix = "LIBPROCESS_";
 // The prefixes of environment variables that set flags, with the highest precedence first.
-constexpr std::array<std::string_view, 3> kPrefixes{"MESETA_", "MESOS_", kLibprocess};
+constexpr std::array<std::string_view, 3> kPrefixes{"MESETA_", "MESOS_", kLibprocessPrefix};
 
 // Returns true if the flag `name` can be set by an environment variable with this prefix.
 bool has_variable(std::string_view prefix, std::string_view name) {
-  return !name.empty() && (prefix != kLibprocess || name.starts_with("ssl-"));
+  return !name.empty() && (prefix != kLibprocessPrefix || name.starts_with("ssl-"));
 }
 
 std::string variable_name(std::string_view prefix, std::string name) {
@@ -151,7 +151,7 @@ Result<void> add_file(const CommandLine& line, const std::string& path, Flags& f
 
 // Returns a copy of `line` with only the flags that the environment and the configuration file can
 // set.
-CommandLine settable(const CommandLine& line) {
+CommandLine with_settable_flags(const CommandLine& line) {
   CommandLine part = line;
   if (line.configurable) return part;
   std::erase_if(part.flags, [](const Flag& flag) {
@@ -180,7 +180,7 @@ bool is_client(const CommandLine& line) {
 Result<void> add_sources(const CommandLine& line, Flags& flags,
                          const std::vector<const CommandLine*>& others) {
   if (!line.configurable && !is_client(line)) return {};
-  const CommandLine part = settable(line);
+  const CommandLine part = with_settable_flags(line);
   const bool defers = may_need_no_connection(line, flags);
   auto added = add_variables(part, flags);
   if (const auto file = flags.get("config"); added && file)
@@ -199,7 +199,7 @@ std::vector<std::string> unknown_variables(const CommandLine& line,
                                            const std::vector<const CommandLine*>& others) {
   std::vector<std::string> warnings;
   if (!line.configurable && !is_client(line)) return warnings;
-  const CommandLine part = settable(line);
+  const CommandLine part = with_settable_flags(line);
   for (const auto& [variable, name, value] : variables()) {
     if (part.find(name) != nullptr || is_set_by_mesos(name) || is_known_flag(others, name))
       continue;

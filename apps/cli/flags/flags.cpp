@@ -36,7 +36,7 @@ po::options_description parser_options(const CommandLine& line) {
 
 // If `name` is `no-X`, returns the flag X. Returns null if there is no such flag, or if X takes a
 // value that is not boolean.
-const Flag* denied_flag(const CommandLine& line, const std::string& name) {
+const Flag* negated_flag(const CommandLine& line, const std::string& name) {
   if (!name.starts_with("no-") && !name.starts_with("no_")) return nullptr;
   const Flag* const flag = line.find(name.substr(3));
   return flag != nullptr && (flag->value.empty() || flag->value == kBool) ? flag : nullptr;
@@ -47,11 +47,12 @@ const Flag* denied_flag(const CommandLine& line, const std::string& name) {
 // value and is set to false is not returned, but added to `declined`.
 std::vector<std::string> normalized(const CommandLine& line, std::span<const std::string> arguments,
                                     std::vector<const Flag*>& declined) {
-  std::vector<std::string> made;
+  std::vector<std::string> rewritten;
   for (std::size_t i = 0; i < arguments.size(); ++i) {
     const std::string& argument = arguments[i];
     if (argument == "--") {
-      made.insert(made.end(), arguments.begin() + static_cast<std::ptrdiff_t>(i), arguments.end());
+      rewritten.insert(rewritten.end(), arguments.begin() + static_cast<std::ptrdiff_t>(i),
+                       arguments.end());
       break;
     }
     const std::size_t end = std::min(argument.find('='), argument.size());
@@ -59,21 +60,22 @@ std::vector<std::string> normalized(const CommandLine& line, std::span<const std
     std::string value = argument.substr(end);
     const Flag* flag = line.find(name);
     if (flag == nullptr && value.empty()) {
-      flag = denied_flag(line, name);
+      flag = negated_flag(line, name);
       value = "=false";
     } else if (flag != nullptr && flag->value == kBool && value.empty()) {
       const std::string next = i + 1 < arguments.size() ? arguments[i + 1] : "";
       if (next != "true" && next != "false") value = "=true";
     }
     if (flag == nullptr) {
-      made.push_back(argument);
+      rewritten.push_back(argument);
     } else if (flag->value.empty() && value == "=false") {
       declined.push_back(flag);
     } else {
-      made.push_back("--" + flag->name + (flag->value.empty() && value == "=true" ? "" : value));
+      rewritten.push_back("--" + flag->name +
+                          (flag->value.empty() && value == "=true" ? "" : value));
     }
   }
-  return made;
+  return rewritten;
 }
 
 std::string see_help(const CommandLine& line) { return "see `meseta help " + line.command + "`"; }
@@ -114,7 +116,7 @@ Result<void> check_not_empty(const CommandLine& line, const Flags& flags,
   return {};
 }
 
-std::string repeated(const std::string& name) { return name + " is given more than once"; }
+std::string repeated_error(const std::string& name) { return name + " is given more than once"; }
 
 // If the subcommand accepts an optional command after `--`, removes that command from `positionals`
 // and returns it. Returns an empty list if there is no command.
@@ -178,13 +180,13 @@ const Flag* CommandLine::find(std::string name) const {
 
 bool Flags::has(const std::string& name) const {
   const auto found = given_.find(name);
-  return found != given_.end() && !found->second.declined;
+  return found != given_.end() && !found->second.negated;
 }
 
 std::optional<std::string> Flags::get(const std::string& name) const {
   const auto found = given_.find(name);
   if (found == given_.end()) return std::nullopt;
-  if (found->second.declined) return "false";
+  if (found->second.negated) return "false";
   if (found->second.values.empty()) return std::nullopt;
   return found->second.values.front();
 }
@@ -201,7 +203,7 @@ Result<void> Flags::add(const Flag& flag, const std::string& value, const std::s
   }
   Given given{.place = place};
   if (flag.value.empty()) {
-    given.declined = value == "false";
+    given.negated = value == "false";
   } else {
     given.values.push_back(value);
   }
@@ -248,13 +250,13 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
   } catch (const po::invalid_command_line_syntax& error) {
     return refuse(syntax_error(line, error));
   } catch (const po::multiple_occurrences& error) {
-    return refuse(repeated(error.get_option_name()));
+    return refuse(repeated_error(error.get_option_name()));
   } catch (const po::error& error) {
     return refuse(std::string(error.what()) + "; " + see_help(line));
   }
   for (const Flag* const flag : declined) {
-    if (flags.has(flag->name)) return refuse(repeated("--" + flag->name));
-    flags.given_[flag->name].declined = true;
+    if (flags.has(flag->name)) return refuse(repeated_error("--" + flag->name));
+    flags.given_[flag->name].negated = true;
   }
   std::vector<std::string> positionals = flags.all(kArgument);
   flags.given_.erase(kArgument);
@@ -288,8 +290,8 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
 }
 
 Result<Duration> duration_in(const Flags& flags, const std::string& name,
-                             const std::string& standard, const DurationBounds& bounds) {
-  const std::string text = flags.get(name).value_or(standard);
+                             const std::string& default_value, const DurationBounds& bounds) {
+  const std::string text = flags.get(name).value_or(default_value);
   const auto ns = parse_duration(text);
   if (ns && parse_duration(bounds.min) <= ns && ns <= parse_duration(bounds.max))
     return Duration{*ns};

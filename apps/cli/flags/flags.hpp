@@ -102,7 +102,7 @@ class Flags {
   struct Given {
     std::vector<std::string> values;
     std::string place;  // Where the flag was set. Empty means the command line.
-    bool declined = false;
+    bool negated = false;
   };
 
   std::map<std::string, Given> given_;
@@ -120,10 +120,10 @@ struct DurationBounds {
   std::string min;
   std::string max;
 };
-// Returns the duration in the flag `name`, or in `standard` if the flag was not given. Returns an
-// error if the duration is invalid or outside `bounds`.
+// Returns the duration in the flag `name`, or in `default_value` if the flag was not given. Returns
+// an error if the duration is invalid or outside `bounds`.
 [[nodiscard]] Result<Duration> duration_in(const Flags& flags, const std::string& name,
-                                           const std::string& standard,
+                                           const std::string& default_value,
                                            const DurationBounds& bounds);
 
 }  // namespace meseta::cli

@@ -6,7 +6,7 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::uint64_t kPiecesAtOnceMax = 1024;
+constexpr std::uint64_t kParallelJobsMax = 1024;
 
 }  // namespace
 
@@ -14,13 +14,13 @@ Flag jobs_flag() {
   return {.name = "jobs",
           .value = "N",
           .help = "Number of parallel runs. It does not change the results.",
-          .range = "1 to " + std::to_string(kPiecesAtOnceMax),
+          .range = "1 to " + std::to_string(kParallelJobsMax),
           .standard = "the number of cores"};
 }
 
 Result<unsigned> jobs_of(const Flags& flags) {
   if (const auto text = flags.get("jobs")) {
-    return parse_number("--jobs", *text, 1, kPiecesAtOnceMax).map([](std::uint64_t number) {
+    return parse_number("--jobs", *text, 1, kParallelJobsMax).map([](std::uint64_t number) {
       return static_cast<unsigned>(number);
     });
   }

@@ -20,7 +20,7 @@ bool is_json(std::string_view value) {
 
 // Returns true if an error message may quote the value of this flag. The value of a credential flag
 // may be a mistyped secret, so it is quoted only if it looks like a path.
-bool is_public(const std::string& name, const std::string& value) {
+bool may_quote_value(const std::string& name, const std::string& value) {
   if (name.find("credential") == std::string::npos) return true;
   return value.starts_with('/') || value.starts_with("./") || value.starts_with("../") ||
          value.starts_with("file://");
@@ -52,7 +52,7 @@ Result<JsonOfFlag> json_of_flag(const std::string& name, const std::string& valu
   JsonOfFlag json{.text = value, .flag = "--" + name, .file = file_of_json_flag(value)};
   if (!json.file.empty()) {
     auto text = DiskFiles().read(json.file);
-    if (!text && !is_public(name, value)) {
+    if (!text && !may_quote_value(name, value)) {
       return refuse(json.flag + ": neither JSON nor a file that can be read");
     }
     if (!text) return refuse(json.flag + ": " + text.error().message + ", or JSON");

@@ -42,7 +42,7 @@ std::optional<std::size_t> column_of_field(std::string_view json, std::string_vi
 
 // Converts a byte position, starting at 1, into the line and column of `error`. The column counts
 // characters, not bytes, as editors do.
-void set_place(std::string_view json, std::size_t byte, JsonError& error) {
+void set_line_and_column(std::string_view json, std::size_t byte, JsonError& error) {
   const std::string_view before = json.substr(0, std::min(byte - 1, json.size()));
   // On the first line, npos + 1 wraps around to 0.
   const std::size_t line_begin = before.rfind('\n') + 1;
@@ -63,10 +63,10 @@ JsonError locate_json_error(std::string_view json, const std::string& message) {
   if (rest.starts_with(kColumn)) {
     const auto byte = read_number(rest.substr(kColumn.size(), colon - kColumn.size()));
     if (!byte || *byte == 0) return error;
-    set_place(json, *byte, error);
+    set_line_and_column(json, *byte, error);
     error.message = rest.substr(colon + 2);
   } else if (const auto byte = column_of_field(json, rest.substr(0, colon))) {
-    set_place(json, *byte, error);
+    set_line_and_column(json, *byte, error);
     error.by_field = true;
   }
   return error;

@@ -18,7 +18,7 @@ constexpr MesosFlag renamed(Words name, Words target, Words remark = {}, Words u
 constexpr MesosFlag ignored(Words name, Words instead, Words usual = {}) {
   return {name, MesosFlag::Fate::Ignored, instead, usual, {}};
 }
-constexpr MesosFlag not_taken(Words name, Words why, Words usual = {}) {
+constexpr MesosFlag rejected(Words name, Words why, Words usual = {}) {
   return {name, MesosFlag::Fate::Refused, why, usual, {}};
 }
 
@@ -41,7 +41,7 @@ constexpr Words kNoXfs = "there is no disk/xfs isolator; use disk/du with --enfo
 constexpr Words kNoFlows = "containers share one queue; use --egress-rate-limit-per-container";
 constexpr Words kFoundCgroups = "cgroups are found where they are mounted; use --isolation and --cgroups-root";
 
-constexpr MesosFlag kCommon[]{
+constexpr MesosFlag kCommonFlags[]{
     applied("acls"),
     applied("advertise_ip"),
     applied("advertise_port"),
@@ -49,7 +49,7 @@ constexpr MesosFlag kCommon[]{
     applied("authenticate_http_readwrite"),
     applied("domain"),
     ignored("external_log_file", "only the log in --log-dir is served over HTTP"),
-    not_taken("firewall_rules", "endpoint rules are not supported, so all endpoints would be open; get_endpoints in --acls can close some"),
+    rejected("firewall_rules", "endpoint rules are not supported, so all endpoints would be open; get_endpoints in --acls can close some"),
     applied("hooks", "modules must be built for Meseta"),
     applied("hostname"),
     ignored("hostname_lookup", "names are not looked up; use --hostname"),
@@ -60,7 +60,7 @@ constexpr MesosFlag kCommon[]{
     applied("log_dir"),
     ignored("logbufsecs", "each line is written at once; use --logging-level to write less", "0"),
     applied("logging_level"),
-    not_taken("master_detector", kOwnElection),
+    rejected("master_detector", kOwnElection),
     ignored("memory_profiling", "there is no /memory-profiler; use a profiler such as heaptrack", "false"),
     applied("modules", "modules must be built for Meseta"),
     applied("modules_dir", "modules must be built for Meseta"),
@@ -69,7 +69,7 @@ constexpr MesosFlag kCommon[]{
     applied("work_dir", "Mesos files in this folder are neither read nor changed"),
 };
 
-constexpr MesosFlag kOfMaster[]{
+constexpr MesosFlag kMasterFlags[]{
     applied("agent_ping_timeout"),
     applied("agent_removal_rate_limit"),
     applied("agent_reregister_timeout"),
@@ -81,7 +81,7 @@ constexpr MesosFlag kOfMaster[]{
     renamed("authenticate_http", "authenticate-http-readwrite"),
     renamed("authenticate_http_frameworks", "authenticate-frameworks", "it applies to the v0 protocol, too"),
     applied("authentication_v0_timeout"),
-    not_taken("authenticators", kNoSaslModules, "crammd5"),
+    rejected("authenticators", kNoSaslModules, "crammd5"),
     renamed("authorizers", "authorizer", "a module is consulted in addition to --acls, not instead of it", "local"), applied("cluster"),
     applied("credentials", "only in JSON"),
     applied("fair_sharing_excluded_resource_names"),
@@ -89,7 +89,7 @@ constexpr MesosFlag kOfMaster[]{
     renamed("framework_sorter", "allocation-policy", kOnePolicy),
     renamed("http_framework_authenticators", "http-authenticators", "they apply to all clients", "basic"),
     ignored("log_auto_initialize", kRegistry),
-    not_taken("master_contender", kOwnElection),
+    rejected("master_contender", kOwnElection),
     applied("max_agent_ping_timeouts"),
     applied("max_completed_frameworks"),
     applied("max_completed_tasks_per_framework"),
@@ -114,7 +114,7 @@ constexpr MesosFlag kOfMaster[]{
     applied("require_agent_domain"),
     renamed("role_sorter", "allocation-policy", kOnePolicy),
     applied("roles"),
-    not_taken("root_submissions", "tasks could run as root; use run_tasks in --acls", "true"),
+    rejected("root_submissions", "tasks could run as root; use run_tasks in --acls", "true"),
     renamed("user_sorter", "allocation-policy", kOnePolicy),
     applied("webui_dir"),
     applied("weights"),
@@ -123,16 +123,16 @@ constexpr MesosFlag kOfMaster[]{
     applied("zk_session_timeout", "an alias for --session-timeout"),
 };
 
-constexpr MesosFlag kOfAgent[]{
+constexpr MesosFlag kAgentFlags[]{
     ignored("agent_features", "all agents have the same features; frameworks choose by their capabilities"),
     ignored("agent_subsystems", "the agent gets no cgroups for accounting; use systemd's accounting"),
     renamed("allowed_capabilities", "effective-capabilities", kCapabilityIsolator),
-    not_taken("allowed_devices", "cgroups/devices allows only its own list; leave that isolator out"),
+    rejected("allowed_devices", "cgroups/devices allows only its own list; leave that isolator out"),
     ignored("appc_simple_discovery_uri_prefix", kAppc),
     ignored("appc_store_dir", kAppc),
     applied("attributes"),
     applied("authenticate_http_executors"),
-    not_taken("authenticatee", "agents use HTTP authentication, not SASL; use --credential", "crammd5"),
+    rejected("authenticatee", "agents use HTTP authentication, not SASL; use --credential", "crammd5"),
     ignored("authentication_backoff_factor", kRetries),
     ignored("authentication_timeout_max", kRetries),
     ignored("authentication_timeout_min", kRetries),
@@ -143,8 +143,8 @@ constexpr MesosFlag kOfAgent[]{
     applied("cgroups_enable_cfs"),
     ignored("cgroups_hierarchy", kFoundCgroups),
     applied("cgroups_limit_swap"),
-    not_taken("cgroups_net_cls_primary_handle", kNoNetCls),
-    not_taken("cgroups_net_cls_secondary_handles", kNoNetCls),
+    rejected("cgroups_net_cls_primary_handle", kNoNetCls),
+    rejected("cgroups_net_cls_secondary_handles", kNoNetCls),
     applied("cgroups_root", "the default is meseta"),
     ignored("cgroups_subsystems", kFoundCgroups),
     applied("check_agent_port_range_only"),
@@ -153,31 +153,31 @@ constexpr MesosFlag kOfAgent[]{
     ignored("container_logger", "output goes to the sandbox; use --max-stdout-size and --max-stderr-size"),
     applied("container_ports_isolated_range"),
     applied("container_ports_watch_interval"),
-    not_taken("containerizer_path", "there is no external containerizer; use a module in --containerizers"),
+    rejected("containerizer_path", "there is no external containerizer; use a module in --containerizers"),
     applied("containerizers"),
     applied("credential", "only in JSON"),
-    not_taken("csi_plugin_config_dir", kNoProviders),
+    rejected("csi_plugin_config_dir", kNoProviders),
     applied("default_container_dns"),
-    not_taken("default_container_image", "there is no external containerizer; use --default-container-info"),
+    rejected("default_container_image", "there is no external containerizer; use --default-container-info"),
     applied("default_container_info"),
     ignored("default_container_shm_size", "use linux_info.shm_size in --default-container-info"),
     applied("default_role"),
-    not_taken("disallow_sharing_agent_ipc_namespace", "tasks could still ask to share it; leave this out if you trust your frameworks", "false"),
+    rejected("disallow_sharing_agent_ipc_namespace", "tasks could still ask to share it; leave this out if you trust your frameworks", "false"),
     applied("disallow_sharing_agent_pid_namespace"),
-    not_taken("disk_profile_adaptor", kNoProviders),
+    rejected("disk_profile_adaptor", kNoProviders),
     applied("disk_watch_interval"),
     ignored("docker", "the agent talks to the Docker engine directly; use --docker-socket"),
     ignored("docker_auth_server", kOldPuller),
     ignored("docker_auth_server_port", kOldPuller),
     applied("docker_config"),
-    not_taken("docker_ignore_runtime", "the entrypoint, variables and folder of an image would apply; set them in the task", "false"),
+    rejected("docker_ignore_runtime", "the entrypoint, variables and folder of an image would apply; set them in the task", "false"),
     applied("docker_kill_orphans"),
     renamed("docker_local_archives_dir", "images-dir"),
     ignored("docker_mesos_image", "meseta-docker runs beside the agent; keep it alive as meseta-agent.service does"),
     ignored("docker_puller", "images are taken from --images-dir, or else from --docker-registry"),
     ignored("docker_puller_timeout", "killing the task cancels its pull"),
     applied("docker_registry", "an absolute path sets --images-dir"),
-    not_taken("docker_registry_port", "images would come from another port; use --docker-registry HOST:PORT", "443"),
+    rejected("docker_registry_port", "images would come from another port; use --docker-registry HOST:PORT", "443"),
     ignored("docker_remove_delay", "containers are removed when they exit; their output stays in the sandbox"),
     renamed("docker_sandbox_directory", "sandbox-directory"),
     applied("docker_socket"),
@@ -208,7 +208,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("gc_disk_headroom"),
     ignored("gc_non_executor_container_sandboxes", "sandboxes of a group's ended tasks are removed anyway; see --gc-delay"),
     applied("hadoop_home"),
-    not_taken("host_path_volume_force_creation", "the mesos containerizer does not create host paths; create them in advance"),
+    rejected("host_path_volume_force_creation", "the mesos containerizer does not create host paths; create them in advance"),
     ignored("http_command_executor", "commands need no executor"),
     applied("http_credentials"),
     applied("http_executor_domain_sockets"),
@@ -246,7 +246,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("registration_backoff_factor"),
     applied("resource_estimator", "modules must be built for Meseta"),
     ignored("resource_monitoring_interval", "containers are measured when /monitor/statistics is read"),
-    not_taken("resource_provider_config_dir", kNoProviders),
+    rejected("resource_provider_config_dir", kNoProviders),
     applied("resources"),
     ignored("revocable_cpu_low_priority", "cgroups/cpu always gives revocable CPUs a low weight", "true"),
     ignored("runtime_dir", "tasks are recorded in --work-dir, and networks in /run/meseta"),
@@ -255,7 +255,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("seccomp_profile_name"),
     applied("secret_resolver", "modules must be built for Meseta"),
     applied("strict"),
-    not_taken("switch_user", "tasks would still switch users; let frameworks name the agent's user", "true"),
+    rejected("switch_user", "tasks would still switch users; let frameworks name the agent's user", "true"),
     ignored("systemd_enable_support", kNoSystemd),
     ignored("systemd_runtime_directory", kNoSystemd),
     ignored("volume_gid_range", "PARENT volumes can be used by all tasks of a group; no range is needed"),
@@ -271,11 +271,11 @@ std::string MesosFlag::meseta_name() const {
   return boost::replace_all_copy(std::string(target.empty() ? name : target), "_", "-");
 }
 
-std::span<const MesosFlag> common_mesos_flags() { return kCommon; }
+std::span<const MesosFlag> common_mesos_flags() { return kCommonFlags; }
 
 std::span<const MesosFlag> own_mesos_flags(MesosDaemon daemon) {
-  if (daemon == MesosDaemon::Master) return kOfMaster;
-  return kOfAgent;
+  if (daemon == MesosDaemon::Master) return kMasterFlags;
+  return kAgentFlags;
 }
 
 const MesosFlag* find_mesos_flag(MesosDaemon daemon, std::string name) {

@@ -19,22 +19,22 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kRenamed{
     {"ssl-verify-cert", "ssl-verify-server-cert"},
 }};
 
-constexpr std::array<std::string_view, 16> kOfTasks{"agent-endpoint",
-                                                    "allocation-role",
-                                                    "checkpoint",
-                                                    "container-ip",
-                                                    "directory",
-                                                    "executor-authentication-token",
-                                                    "executor-id",
-                                                    "framework-id",
-                                                    "http-command-executor",
-                                                    "native-java-library",
-                                                    "native-library",
-                                                    "sandbox",
-                                                    "slave-id",
-                                                    "slave-pid",
-                                                    "subscription-backoff-max",
-                                                    "task-id"};
+constexpr std::array<std::string_view, 16> kTaskVariables{"agent-endpoint",
+                                                          "allocation-role",
+                                                          "checkpoint",
+                                                          "container-ip",
+                                                          "directory",
+                                                          "executor-authentication-token",
+                                                          "executor-id",
+                                                          "framework-id",
+                                                          "http-command-executor",
+                                                          "native-java-library",
+                                                          "native-library",
+                                                          "sandbox",
+                                                          "slave-id",
+                                                          "slave-pid",
+                                                          "subscription-backoff-max",
+                                                          "task-id"};
 
 }  // namespace
 
@@ -62,7 +62,7 @@ std::string mesos_advice(const std::string& name) {
 bool protects_cluster(const std::string& name) { return name == "firewall-rules"; }
 
 bool is_set_by_mesos(const std::string& name) {
-  return std::find(kOfTasks.begin(), kOfTasks.end(), name) != kOfTasks.end();
+  return std::find(kTaskVariables.begin(), kTaskVariables.end(), name) != kTaskVariables.end();
 }
 
 }  // namespace meseta::cli

@@ -41,25 +41,25 @@ Result<std::string> entries_text(const YamlNode& node) {
   std::string text;
   const auto add = [&](const std::string& entry) { text += (text.empty() ? "" : ";") + entry; };
   for (const YamlEntry& entry : node.entries) {
-    auto made = entry_text(entry);
-    if (!made) return made;
-    add(*made);
+    auto formatted = entry_text(entry);
+    if (!formatted) return formatted;
+    add(*formatted);
   }
   for (const YamlNode& item : node.items) {
     if (item.kind != YamlNode::Kind::Scalar && item.kind != YamlNode::Kind::Map) {
       return refuse("found " + describe(item) + "; expected entries such as 'rack:a'");
     }
-    auto made =
+    auto formatted =
         item.kind == YamlNode::Kind::Map ? entries_text(item) : Result<std::string>(item.text);
-    if (!made) return made;
-    add(*made);
+    if (!formatted) return formatted;
+    add(*formatted);
   }
   return text;
 }
 
 // Returns true if the node lists resources in the JSON format of Mesos, such as `[{name: cpus,
 // type: SCALAR, scalar: {value: 4}}]`.
-bool is_of_mesos(const YamlNode& node) {
+bool is_mesos_format(const YamlNode& node) {
   return node.kind == YamlNode::Kind::List && !node.items.empty() &&
          node.items.front().find("name") != nullptr && node.items.front().find("type") != nullptr;
 }
@@ -69,7 +69,7 @@ bool is_of_mesos(const YamlNode& node) {
 Result<std::string> yaml_setting(const Flag& flag, const YamlNode& value) {
   if (value.kind == YamlNode::Kind::Scalar) return value.text;
   if (flag.value == kJson || flag.name == "domain" ||
-      (flag.value == kEntries && is_of_mesos(value))) {
+      (flag.value == kEntries && is_mesos_format(value))) {
     return json_text(value);
   }
   if (flag.value != kEntries) {

@@ -39,7 +39,7 @@ _meseta() {
 complete -F _meseta meseta
 )";
 
-std::string bash_offer(const Candidates& candidates) {
+std::string bash_candidates(const Candidates& candidates) {
   if (candidates.kind == Candidates::Kind::Files) return "FILES";
   if (candidates.kind == Candidates::Kind::Folders) return "FOLDERS";
   return "'" + candidates.words + "'";
@@ -52,12 +52,12 @@ std::string bash_case(const CommandLine& line, std::span<const Command> commands
     for (const std::string& spelling : spellings_of(flag)) {
       flags += " " + spelling;
       if (!needs_value(flag)) continue;
-      values += " [" + spelling + "]=" + bash_offer(value_candidates(flag.value));
+      values += " [" + spelling + "]=" + bash_candidates(value_candidates(flag.value));
     }
   }
   return "    '" + line.command +
-         "')\n      offer=" + bash_offer(argument_candidates(line, commands)) + "\n      flags='" +
-         flags + "'\n      values=(" + values + ")\n      ;;\n";
+         "')\n      offer=" + bash_candidates(argument_candidates(line, commands)) +
+         "\n      flags='" + flags + "'\n      values=(" + values + ")\n      ;;\n";
 }
 
 }  // namespace
@@ -67,7 +67,7 @@ std::string bash_completion(std::span<const Command> commands) {
       "# Completion of meseta for bash, from `meseta completion bash`.\n\n"
       "# Sets what to offer as the argument of a subcommand, its flags, and their values.\n"
       "_meseta_table() {\n  case $1 in\n    '') flags='--help --version' offer=" +
-      bash_offer(command_candidates(commands)) + " ;;\n";
+      bash_candidates(command_candidates(commands)) + " ;;\n";
   for (const Command& command : commands) script += bash_case(*command.line, commands);
   return script + "    *) return 1 ;;\n  esac\n}\n" + kBashFunction;
 }

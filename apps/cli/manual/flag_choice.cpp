@@ -10,7 +10,7 @@
 
 namespace meseta::cli {
 
-bool is_shown_at_once(const CommandLine& line, const Flag& flag) {
+bool is_shown_by_default(const CommandLine& line, const Flag& flag) {
   // The flags that each of these subcommands shows without --all. Any other subcommand shows all
   // its flags, except the flags for state folders, modules and stores.
   static const std::map<std::string, std::set<std::string>> kShown{

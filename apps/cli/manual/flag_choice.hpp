@@ -10,7 +10,7 @@
 namespace meseta::cli {
 
 // Returns true if the subcommand's help shows the flag even without --all.
-[[nodiscard]] bool is_shown_at_once(const CommandLine& line, const Flag& flag);
+[[nodiscard]] bool is_shown_by_default(const CommandLine& line, const Flag& flag);
 
 // Returns the flags with which clients connect to a cluster. The list is empty if the program has
 // no client subcommands.

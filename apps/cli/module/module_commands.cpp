@@ -18,7 +18,8 @@ int list_modules(const Flags& /*flags*/) {
   std::vector<std::vector<std::string>> rows{
       {"NAME", "KIND", "BUILT WITH", "AUTHOR", "DESCRIPTION"}};
   for (const auto& [name, loaded] : modules.all()) {
-    if (const auto made = modules.check(name); !made) return bad_input(made.error().message);
+    if (const auto checked = modules.check(name); !checked)
+      return bad_input(checked.error().message);
     const ModuleHead& head = *loaded.head;
     rows.push_back({name, head.kind, head.program_version, head.author, head.description});
   }
@@ -35,7 +36,7 @@ int new_module(const Flags& flags) {
   if (std::filesystem::exists(std::filesystem::symlink_status(name, error))) {
     return bad_input("'" + name + "' already exists; choose another NAME");
   }
-  if (const auto made = make_folder(name); !made) return bad_input(made.error().message);
+  if (const auto created = make_folder(name); !created) return bad_input(created.error().message);
   for (const ProjectFile& file : *files) {
     if (const auto written = write_file(name + "/" + file.name, file.text); !written) {
       std::filesystem::remove_all(name, error);

@@ -21,7 +21,7 @@ namespace {
 constexpr std::int64_t kGrowthMilliPercentMax = 10'000'000;
 constexpr std::uint64_t kGrownTasksMax = 2'000'000;
 
-std::vector<Flag> flags_of_any_buy() {
+std::vector<Flag> common_buy_flags() {
   std::vector<Flag> flags{
       {.name = "growth",
        .value = "PERCENT",
@@ -122,7 +122,7 @@ Result<planning::RenderedAnswer> ask_buy_by_packing(planning::Question& question
 // Returns the default of --failure-domain for a cluster with at most one domain. The default is
 // never "agent", because simulating the loss of each agent in turn takes many runs. The loss of the
 // only domain is simulated only if some agents are outside that domain.
-std::string default_loss(const planning::Offers& offers) {
+std::string default_failure_domain(const planning::Offers& offers) {
   const auto has_agents = [&](bool in_a_domain) {
     return std::ranges::any_of(offers.columns, [&](const AgentClass& agents) {
       return agents.count > 0 && agents.domain.empty() != in_a_domain;
@@ -147,7 +147,8 @@ Result<planning::RenderedAnswer> ask_buy_by_simulation(planning::Question& quest
   planning::use_placement_detail(question.plan);
   suggest_detail(question);
   if (!flags.has("failure-domain") && offers->domains.kind == "agent") {
-    auto domains = planning::DomainRule::read(question.plan.scenario, default_loss(*offers), true);
+    auto domains =
+        planning::DomainRule::read(question.plan.scenario, default_failure_domain(*offers), true);
     TRY(domains);
     offers->domains = *std::move(domains);
   }
@@ -181,7 +182,7 @@ CommandLine line_of_buy() {
           "A scenario with goals is simulated with the loss of each domain. The flags from "
           "--effort to --namespace then need --skip-goals. Without goals, the tasks of one state "
           "are packed. The exit status is 1 if no purchase is enough.",
-      .flags = flags_of_any_buy()};
+      .flags = common_buy_flags()};
   for (const Flag& flag : flags_of_simulated_buy()) line.flags.push_back(flag);
   for (const Flag& flag : flags_of_packed_buy()) line.flags.push_back(flag);
   return with_question_flags(std::move(line), "1..20");

@@ -119,10 +119,10 @@ std::vector<std::string> listed_values(const Flags& flags, const std::string& na
 }
 
 Result<std::uint64_t> share_in(const Flags& flags, const std::string& name,
-                               const std::string& standard) {
-  const std::string text = flags.get(name).value_or(standard);
+                               const std::string& default_value) {
+  const std::string text = flags.get(name).value_or(default_value);
   if (const auto share = parse_odds(text)) return static_cast<std::uint64_t>(*share);
-  return invalid_value("--" + name, text, "a percentage up to 100%, such as " + standard);
+  return invalid_value("--" + name, text, "a percentage up to 100%, such as " + default_value);
 }
 
 Flag seed_share_flag() {

@@ -25,10 +25,10 @@ void suggest_detail(const planning::Question& question);
 // Returns all values of a repeatable flag. Each occurrence of the flag can be a comma-separated
 // list.
 [[nodiscard]] std::vector<std::string> listed_values(const Flags& flags, const std::string& name);
-// Returns the percentage in the flag `name` in millionths, so that 100% is 1,000,000. `standard` is
-// the default value.
+// Returns the percentage in the flag `name` in millionths, so that 100% is 1,000,000.
+// `default_value` is the default value.
 [[nodiscard]] Result<std::uint64_t> share_in(const Flags& flags, const std::string& name,
-                                             const std::string& standard);
+                                             const std::string& default_value);
 
 // seed_share_flag() declares `--share`, the fraction of seeds that must meet all goals.
 // seed_share_in() returns its value in millionths.

@@ -34,7 +34,7 @@ struct ReplayPlan {
 };
 
 // The progress and the result of a replay.
-struct Replayed {
+struct ReplayResult {
   std::uint64_t events = 0;
   Duration simulated;
   Digest digest;
@@ -62,8 +62,8 @@ Result<Scenario> scenario_of(const HistoryHead& head) {
 // Calls `next` until the history ends or plan.until is reached, and prints each event or shows the
 // progress. `next` returns the next event of the history, or nothing at the end.
 template <class Next>
-Result<Replayed> feed(const ReplayPlan& plan, planning::Progress& progress, Next next) {
-  Replayed replayed;
+Result<ReplayResult> feed(const ReplayPlan& plan, planning::Progress& progress, Next next) {
+  ReplayResult replayed;
   std::optional<Time> start;
   while (replayed.events < plan.until) {
     const std::optional<Handled> handled = next();
@@ -80,8 +80,8 @@ Result<Replayed> feed(const ReplayPlan& plan, planning::Progress& progress, Next
   return replayed;
 }
 
-Result<Replayed> replay_events(const ReplayPlan& plan, const Scenario& scenario,
-                               HistoryReader& reader, planning::Progress& progress) {
+Result<ReplayResult> replay_events(const ReplayPlan& plan, const Scenario& scenario,
+                                   HistoryReader& reader, planning::Progress& progress) {
   planning::ReplayCast cast(scenario);
   Replay replay(reader, cast.factory());
   const planning::CrashReport crash("meseta replay " + plan.path, replay.dispatcher());
@@ -94,8 +94,8 @@ Result<Replayed> replay_events(const ReplayPlan& plan, const Scenario& scenario,
 
 // Replays the history of a run with `detail: placement`. The recorded events are only read, not fed
 // to components. The digest comes from simulating the scenario a second time.
-Result<Replayed> run_again(const ReplayPlan& plan, const Scenario& scenario, HistoryReader& reader,
-                           planning::Progress& progress) {
+Result<ReplayResult> rerun_scenario(const ReplayPlan& plan, const Scenario& scenario,
+                                    HistoryReader& reader, planning::Progress& progress) {
   Bodies bodies;
   std::uint64_t number = 0;
   auto replayed = feed(plan, progress, [&]() -> std::optional<Handled> {
@@ -133,7 +133,7 @@ int replay_one(const ReplayPlan& plan, std::string_view bytes) {
     const Terminal screen = terminal();
     planning::Progress progress(screen.err && !plan.print, screen.width);
     const bool direct = (head->features & kDirectFeature) != 0;
-    return (direct ? run_again : replay_events)(plan, *scenario, reader, progress);
+    return (direct ? rerun_scenario : replay_events)(plan, *scenario, reader, progress);
   }();
   // Writing to stdout failed, and print_out() has already reported the error.
   if (!replayed) return BadInput;

@@ -191,12 +191,12 @@ Result<planning::RunOutcome> simulate(const planning::RunPlan& plan, const RunOp
   const planning::Stopwatch watch;
   // Hints are recomputed during the run, because it may turn out only after the first tasks have
   // started that offers take most of the time. Each hint is shown once.
-  const planning::Progress::Hints hints =
-      [&plan, told = std::set<std::string>()](const planning::ProgressState& state) mutable {
-        auto fresh = planning::speed_hints(plan.scenario, {state.tasks_launched, state.offers});
-        std::erase_if(fresh, [&](const std::string& hint) { return !told.insert(hint).second; });
-        return fresh;
-      };
+  const planning::Progress::Hints hints = [&plan, reported = std::set<std::string>()](
+                                              const planning::ProgressState& state) mutable {
+    auto fresh = planning::speed_hints(plan.scenario, {state.tasks_launched, state.offers});
+    std::erase_if(fresh, [&](const std::string& hint) { return !reported.insert(hint).second; });
+    return fresh;
+  };
   progress.enable_log_lines();
   progress.set_plan(planning::planned_tasks(plan.scenario), options.hints ? hints : nullptr);
   planning::Simulation simulation(plan.scenario,

@@ -28,7 +28,7 @@ std::string sweep_html(const planning::SweepFindings& findings) {
 }
 
 // Returns a hash that is equal in all processes that would write identical result files.
-std::string identity_of_results(const planning::SweepFindings& findings) {
+std::string results_hash(const planning::SweepFindings& findings) {
   Digest digest;
   const auto fold = [&](const std::string& text) { digest.fold_bytes(text.data(), text.size()); };
   fold(findings.plan().command);
@@ -43,7 +43,7 @@ std::string identity_of_results(const planning::SweepFindings& findings) {
 Result<void> write_results(const planning::SweepFindings& findings, planning::RowFolder& folder) {
   const std::string claim = "results";
   const std::string written_path = folder.path() + "/" + claim;
-  const std::string identity = identity_of_results(findings);
+  const std::string identity = results_hash(findings);
   for (;;) {
     if (!findings.plan().speaks && planning::bytes_of_file(written_path) == identity) return {};
     const Result<bool> own = folder.claims().take(claim);
@@ -66,10 +66,10 @@ Result<void> write_results(const planning::SweepFindings& findings, planning::Ro
 }
 
 void warn_of_cells(const planning::SweepPlan& plan) {
-  std::set<std::string> told;
+  std::set<std::string> reported;
   for (const planning::Cell& cell : plan.cells) {
     for (const std::string& warning : cell.warnings) {
-      if (told.insert(warning).second) complain("warning: " + warning);
+      if (reported.insert(warning).second) complain("warning: " + warning);
     }
   }
   // A suggested setting would apply to all cells, so print only the hints that every cell has.
@@ -88,8 +88,8 @@ int sweep(const Flags& flags) {
   if (plan->speaks) warn_of_cells(*plan);
   std::optional<planning::RowFolder> folder;
   if (plan->out) {
-    if (auto made = make_folder(folder.emplace(*plan).path()); !made)
-      return bad_input(made.error().message);
+    if (auto created = make_folder(folder.emplace(*plan).path()); !created)
+      return bad_input(created.error().message);
   }
   auto swept = planning::sweep_needed_seeds(*plan, folder ? &*folder : nullptr);
   if (!swept) return bad_input(swept.error().message);

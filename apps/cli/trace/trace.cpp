@@ -47,22 +47,23 @@ TraceDescription describe_trace(const Scenario& scenario, std::uint32_t index) {
   std::vector<const TraceJob*> recorded;
   std::vector<const TraceJob*> drawn;
   for (const TraceLoad& load : loads) {
-    const TraceJobs& made = owners.emplace_back(trace_jobs(scenario, load, Choices(scenario.seed)));
+    const TraceJobs& generated =
+        owners.emplace_back(trace_jobs(scenario, load, Choices(scenario.seed)));
     for (const std::uint32_t job : load.jobs)
-      recorded.push_back(&(staged ? made.jobs[job] : trace.jobs[job]));
-    for (const std::uint32_t job : made.which) drawn.push_back(&made.jobs[job]);
+      recorded.push_back(&(staged ? generated.jobs[job] : trace.jobs[job]));
+    for (const std::uint32_t job : generated.which) drawn.push_back(&generated.jobs[job]);
   }
   const auto earlier = [](const TraceJob* a, const TraceJob* b) { return a->submit < b->submit; };
   std::stable_sort(recorded.begin(), recorded.end(), earlier);
   std::stable_sort(drawn.begin(), drawn.end(), earlier);
   const Duration start = trace.jobs.empty() ? Duration{} : trace.jobs[0].submit;
-  TraceDescription made{.name = trace.name,
-                        .recorded = planning::workload_figures(recorded, start)};
+  TraceDescription description{.name = trace.name,
+                               .recorded = planning::workload_figures(recorded, start)};
   if (owners[0].drawn && !staged) {
-    made.drawn = planning::workload_figures(drawn, start);
-    made.distances = planning::workload_distances(recorded, drawn);
+    description.drawn = planning::workload_figures(drawn, start);
+    description.distances = planning::workload_distances(recorded, drawn);
   }
-  return made;
+  return description;
 }
 
 // Formats the number with about three significant digits, but never drops a digit before the

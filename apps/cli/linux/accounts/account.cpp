@@ -49,7 +49,7 @@ Result<std::string> show_accounts(MasterQuery& master, const Flags& flags) {
   return shown_table(all, 2) + "\n" + shown_table(secrets, 4);
 }
 
-Result<accounts::Rights> asked_rights(const Flags& flags) {
+Result<accounts::Rights> requested_rights(const Flags& flags) {
   using accounts::Rights;
   using accounts::Role;
   Rights rights{.role = Role::Team,
@@ -78,7 +78,7 @@ Result<accounts::Rights> asked_rights(const Flags& flags) {
 }
 
 // Returns the rights that the account `name` currently has, or nullopt if there is no such account.
-Result<std::optional<accounts::Rights>> present_rights(MasterQuery& master,
+Result<std::optional<accounts::Rights>> current_rights(MasterQuery& master,
                                                        const std::string& name) {
   const auto page = account_answer(master, master.get("/accounts"));
   TRY(page);
@@ -99,18 +99,18 @@ Result<void> guard_restrictions(const Flags& flags, const accounts::Rights& befo
   return guard_loss(
       "account add", flags,
       {.action = "Let the tasks of " + flags.argument() + " leave the private network",
-       .fate = "lifts a restriction of " + flags.argument(),
+       .consequence = "lifts a restriction of " + flags.argument(),
        .data = {"--private-network"},
-       .way_back = "to restore the restriction, run `" +
-                   accounts::command_for(flags.argument(), kept) + "`"});
+       .recovery_advice = "to restore the restriction, run `" +
+                          accounts::command_for(flags.argument(), kept) + "`"});
 }
 
 Result<std::string> add_account(MasterQuery& master, const Flags& flags) {
-  const auto rights = asked_rights(flags);
+  const auto rights = requested_rights(flags);
   TRY(rights);
   const auto request = TokenRequest::of("account", flags.argument(), flags);
   TRY(request);
-  const auto before = present_rights(master, flags.argument());
+  const auto before = current_rights(master, flags.argument());
   TRY(before);
   if (*before) TRY(guard_restrictions(flags, **before, *rights));
   std::string body;
@@ -145,7 +145,7 @@ Result<std::string> limit_account(MasterQuery& master, const Flags& flags) {
   const std::string& name = flags.argument();
   // The result is not needed. The request fails on a cluster without accounts, so that an
   // "unsupported" error from the next request can only mean that the master is too old.
-  TRY(present_rights(master, name));
+  TRY(current_rights(master, name));
   const auto page = master.call(
       "/accounts/limit",
       json_object({{"name", json_quoted(name)}, {"resources", json_quoted(*resources)}}));

@@ -44,11 +44,11 @@ Result<FirstContact> contact_master(const std::string& address, const std::strin
 }
 
 Result<void> FirstContact::check_clock(std::int64_t seconds_max) const {
-  if (std::abs(clock_lead) <= seconds_max) return {};
+  if (std::abs(clock_ahead_seconds) <= seconds_max) return {};
   return refuse("this machine's clock is " +
-                readable_age(static_cast<double>(std::abs(clock_lead))) +
-                (clock_lead > 0 ? " ahead of" : " behind") + " the clock of the master " + master +
-                "; synchronize both with NTP");
+                readable_age(static_cast<double>(std::abs(clock_ahead_seconds))) +
+                (clock_ahead_seconds > 0 ? " ahead of" : " behind") + " the clock of the master " +
+                master + "; synchronize both with NTP");
 }
 
 Flag token_master_flag() {

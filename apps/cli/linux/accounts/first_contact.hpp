@@ -22,7 +22,7 @@ struct FirstContact {
   accounts::StoreKind store = accounts::StoreKind::Folder;
   // The number of seconds by which this machine's clock is ahead of the master's clock. It is
   // negative if this machine's clock is behind.
-  std::int64_t clock_lead = 0;
+  std::int64_t clock_ahead_seconds = 0;
   // The cluster's etcd version and the address range of its private network. Both fields are empty
   // if the master runs an earlier release that does not report them.
   std::string etcd_version = {};

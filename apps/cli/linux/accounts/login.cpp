@@ -54,7 +54,7 @@ Result<void> use_address(const std::string& login, const std::string& address) {
   return add_master(login, address);
 }
 
-Result<std::string> earlier_login(const Flags& flags) {
+Result<std::string> use_stored_login(const Flags& flags) {
   auto login = flags.argument().empty() ? current_login() : login_named(flags.argument());
   TRY(login);
   if (login->empty()) return refuse("no login is in use; run `meseta login TOKEN`");
@@ -73,7 +73,7 @@ Result<std::string> run_login(const Flags& flags) {
       return refuse("--namespace: " + valid.error().message);
   }
   const bool is_token = word == "-" || word.find(accounts::Token::kPrefix) != std::string::npos;
-  const auto login = is_token ? login_of_token(flags) : earlier_login(flags);
+  const auto login = is_token ? login_of_token(flags) : use_stored_login(flags);
   TRY(login);
   const std::string space = login_text(*login, "namespace");
   return report_line((is_token ? "Logged in as " : "Using the login ") + login_name(*login) +

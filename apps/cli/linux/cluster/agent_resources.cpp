@@ -54,9 +54,9 @@ std::string reservation_json(const KnownAgent& agent, const Resources& resources
   return json_object({{"agent_id", agent.id_json()}, {"resources", to_json(resources)}});
 }
 
-std::string ChosenAgents::away_text() const {
-  return std::to_string(away) +
-         (away == 1 ? " agent is unavailable, and its" : " agents are unavailable, and their") +
+std::string ChosenAgents::absent_text() const {
+  return std::to_string(absent) +
+         (absent == 1 ? " agent is unavailable, and its" : " agents are unavailable, and their") +
          " volumes are not known";
 }
 
@@ -65,12 +65,12 @@ Result<ChosenAgents> chosen_agents(MasterQuery& master, const Flags& flags) {
     const auto agent = find_agent(master, *name);
     TRY(agent);
     const bool present = json_at(agent->entry, "reserved_resources_full").has_value();
-    return present ? ChosenAgents{.present = {*agent}} : ChosenAgents{.away = 1};
+    return present ? ChosenAgents{.present = {*agent}} : ChosenAgents{.absent = 1};
   }
   const auto page = master.get("/slaves");
   TRY(page);
-  ChosenAgents agents{.away = list_in(*page, "recovered_slaves").size() +
-                              list_in(*page, "unreachable_slaves").size()};
+  ChosenAgents agents{.absent = list_in(*page, "recovered_slaves").size() +
+                                list_in(*page, "unreachable_slaves").size()};
   for (const Json entry : list_in(*page, "slaves")) {
     agents.present.push_back({text_in(entry, "id"), text_in(entry, "hostname"), entry});
   }
@@ -118,7 +118,7 @@ Result<KnownVolume> find_volume(MasterQuery& master, const Flags& flags, const s
   if (found->size() == 1) return found->front();
   if (found->empty()) {
     return refuse("unknown volume '" + id + "'" + (role.empty() ? "" : " of the role " + role) +
-                  "; " + (agents->away > 0 ? agents->away_text() : "see `meseta volumes`"));
+                  "; " + (agents->absent > 0 ? agents->absent_text() : "see `meseta volumes`"));
   }
   return refuse(std::to_string(found->size()) + " volumes have the name '" + id +
                 "'; choose one with --role and --agent; see `meseta volumes`");

@@ -23,9 +23,9 @@ struct ChosenAgents {
   std::vector<KnownAgent> present;
   // The number of agents that are unreachable or have not reregistered after a master failover. The
   // master does not know the volumes of these agents.
-  std::size_t away = 0;
+  std::size_t absent = 0;
 
-  [[nodiscard]] std::string away_text() const;
+  [[nodiscard]] std::string absent_text() const;
 };
 // Returns the agent that --agent names, or all agents if the flag is not given.
 [[nodiscard]] Result<ChosenAgents> chosen_agents(MasterQuery& master, const Flags& flags);

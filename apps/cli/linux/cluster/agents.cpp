@@ -44,7 +44,7 @@ int agents(const Flags& flags) {
 }  // namespace
 
 Command agents_command() {
-  static const CommandLine kLine = MasterQuery::line(
+  static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "agents",
        .summary = "List agents with their state, and their used and total resources."});
   return {Purpose::Inspect, &kLine, agents};

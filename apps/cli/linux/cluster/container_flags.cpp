@@ -109,7 +109,7 @@ Result<void> read_container_flags(const Flags& flags, api::ClientTask& task) {
   return {};
 }
 
-Result<void> read_place_flags(const Flags& flags, api::ClientTask& task) {
+Result<void> read_placement_flags(const Flags& flags, api::ClientTask& task) {
   if (!flags.has("agent") && !flags.has("persistent-volume")) return {};
   if (!flags.has("master")) {
     return refuse(std::string(flags.has("agent") ? "--agent" : "--persistent-volume") +

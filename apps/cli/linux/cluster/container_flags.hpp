@@ -9,6 +9,6 @@ namespace meseta::cli {
 [[nodiscard]] Result<void> read_container_flags(const Flags& flags, api::ClientTask& task);
 // Reads --agent and --persistent-volume into `task`. It asks the master to look up the agent and
 // the volumes by name.
-[[nodiscard]] Result<void> read_place_flags(const Flags& flags, api::ClientTask& task);
+[[nodiscard]] Result<void> read_placement_flags(const Flags& flags, api::ClientTask& task);
 
 }  // namespace meseta::cli

@@ -45,7 +45,8 @@ Result<std::string> await_drained(MasterQuery& master, const KnownAgent& agent, 
       progress.waits_for(found.front());
     }
     const bool is_late = watch.elapsed() >= timeout;
-    if (std::string obstacle = effects.obstacle(is_late); !obstacle.empty()) return obstacle;
+    if (std::string wait_reason = effects.wait_reason(is_late); !wait_reason.empty())
+      return wait_reason;
     if (!is_late) continue;
     TRY(page);
     return refuse("the agent " + agent.hostname + " is still draining after " +
@@ -74,12 +75,12 @@ Result<void> check_only_agent(MasterQuery& master, const std::string& hostname) 
 // instances that will stay down. Returns the reason why the drain must not start, or an empty
 // string if it may start. Volumes are moved before the drain, so that an instance whose move fails
 // can restart on this agent.
-Result<std::string> see_to_data(const MasterQuery& master, const KnownAgent& agent,
-                                const Flags& flags) {
+Result<std::string> move_data_or_warn(const MasterQuery& master, const KnownAgent& agent,
+                                      const Flags& flags) {
   if (!flags.has("move-data")) {
     // Skip the warning with --mark-gone. In that case guard_loss() has already listed the volumes,
     // and they cannot be moved once the agent is gone.
-    if (!flags.has("mark-gone")) name_instances_that_stay_down(master, agent);
+    if (!flags.has("mark-gone")) warn_of_stranded_instances(master, agent);
     return "";
   }
   auto failure = move_data_away(master, agent);
@@ -106,8 +107,9 @@ Result<int> drain(MasterQuery& master, const Flags& flags) {
   std::vector<std::pair<std::string, std::string>> fields{{"agent_id", agent->id_json()}};
   if (gone) fields.emplace_back("mark_gone", "true");
   DrainEffects effects(master, {agent->hostname});
-  if (flags.has("max-grace-period") && !flags.has("force") && !effects.guarded().empty()) {
-    return refuse("--max-grace-period could take " + effects.guarded() +
+  if (flags.has("max-grace-period") && !flags.has("force") &&
+      !effects.protected_service().empty()) {
+    return refuse("--max-grace-period could take " + effects.protected_service() +
                   " below its at_least; leave it out, or add --force");
   }
   if (gone) {
@@ -116,7 +118,7 @@ Result<int> drain(MasterQuery& master, const Flags& flags) {
                                  "Drain " + agent->hostname + ", and permanently remove its agent",
                                  flags.has("move-data"))));
   }
-  const auto held_up = see_to_data(master, *agent, flags);
+  const auto held_up = move_data_or_warn(master, *agent, flags);
   TRY(held_up);
   if (!held_up->empty()) {
     complain(without_controls(*held_up + "; the agent is not drained"));
@@ -132,10 +134,10 @@ Result<int> drain(MasterQuery& master, const Flags& flags) {
   TRY(master.change("DRAIN_AGENT", json_object(fields), Repeat::Never));
   if (flags.has("detach"))
     return print_out(report_line("Draining the agent " + agent->hostname), Met);
-  const auto obstacle = await_drained(master, *agent, *timeout, gone, effects);
-  TRY(obstacle);
-  if (!obstacle->empty()) return stuck_drain(*obstacle);
-  effects.name_short_ones();
+  const auto wait_reason = await_drained(master, *agent, *timeout, gone, effects);
+  TRY(wait_reason);
+  if (!wait_reason->empty()) return report_stuck_drain(*wait_reason);
+  effects.warn_of_degraded();
   return print_out(
       report_line("Drained the agent " + agent->hostname + (gone ? " and marked it gone" : "")),
       Met);

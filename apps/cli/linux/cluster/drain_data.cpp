@@ -32,7 +32,8 @@ Result<std::set<std::string>> volume_ids_of(MasterQuery& master, const KnownAgen
   return ids;
 }
 
-Result<std::vector<HeldData>> hosted_on(MasterQuery& master, const KnownAgent& agent, bool old) {
+Result<std::vector<HeldData>> service_volumes_on(MasterQuery& master, const KnownAgent& agent,
+                                                 bool old) {
   const auto ids = volume_ids_of(master, agent);
   TRY(ids);
   if (ids->empty()) return std::vector<HeldData>();
@@ -53,7 +54,7 @@ Result<std::vector<HeldData>> hosted_on(MasterQuery& master, const KnownAgent& a
 // starts does not block the other moves.
 Result<std::string> await_move(MasterQuery& master, const HeldData& moved) {
   constexpr Duration kStartPatience = minutes(10);
-  std::string said;
+  std::string printed;
   Duration due;
   Duration copied;
   for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kDrainPoll)) {
@@ -65,23 +66,23 @@ Result<std::string> await_move(MasterQuery& master, const HeldData& moved) {
     const std::vector<Json> found = list_in(*page, "services");
     if (found.empty()) return "";
     const services::ServiceStatus service = status_from(found.front());
-    const bool stays = std::ranges::any_of(service.volumes, [&](const auto& one) {
+    const bool is_unmoved = std::ranges::any_of(service.volumes, [&](const auto& one) {
       return one.id == moved.volume.id && one.state != "old";
     });
-    if (!service.transfers && stays) {
+    if (!service.transfers && is_unmoved) {
       return moved.space + "/" + moved.service + ": " +
              (service.transfer_failure.empty() ? "the move failed" : service.transfer_failure);
     }
     if (service.transfers) copied = watch.elapsed();
-    const bool is_over = !service.transfers && (service.settled || service.failed ||
-                                                watch.elapsed() - copied > kStartPatience);
-    if ((is_over || watch.elapsed() >= due) &&
-        std::exchange(said, to_string(service)) != to_string(service)) {
-      if (print_out(report_line(moved.space + "/" + said), Met) != Met)
+    const bool has_ended = !service.transfers && (service.settled || service.failed ||
+                                                  watch.elapsed() - copied > kStartPatience);
+    if ((has_ended || watch.elapsed() >= due) &&
+        std::exchange(printed, to_string(service)) != to_string(service)) {
+      if (print_out(report_line(moved.space + "/" + printed), Met) != Met)
         return refuse("cannot write the output");
       due = watch.elapsed() + std::min(watch.elapsed() / 4, seconds(30));
     }
-    if (is_over) return "";
+    if (has_ended) return "";
   }
 }
 
@@ -91,7 +92,7 @@ Result<std::string> move_data_away(const MasterQuery& master, const KnownAgent& 
   MasterQuery own = master.copy();
   std::set<std::string> tried;
   for (;;) {
-    auto left = hosted_on(own, agent, false);
+    auto left = service_volumes_on(own, agent, false);
     TRY(left);
     const auto name_of = [](const HeldData& one) {
       return one.space + "/" + one.service + "/" + std::to_string(one.volume.index);
@@ -115,15 +116,16 @@ Result<std::string> volume_left_on(const MasterQuery& master, const KnownAgent& 
   MasterQuery own = master.copy();
   auto ids = volume_ids_of(own, agent);
   TRY(ids);
-  const auto old = hosted_on(own, agent, true);
+  const auto old = service_volumes_on(own, agent, true);
   TRY(old);
   for (const HeldData& one : *old) ids->erase(one.volume.id);
   return ids->empty() ? "" : *ids->begin();
 }
 
-void name_instances_that_stay_down(const MasterQuery& master, const KnownAgent& agent) {
+void warn_of_stranded_instances(const MasterQuery& master, const KnownAgent& agent) {
   MasterQuery own = master.copy();
-  for (const HeldData& one : hosted_on(own, agent, false).value_or(std::vector<HeldData>())) {
+  for (const HeldData& one :
+       service_volumes_on(own, agent, false).value_or(std::vector<HeldData>())) {
     const std::string index = std::to_string(one.volume.index);
     complain(without_controls(
         "warning: " + one.space + "/" + one.service +

@@ -19,6 +19,6 @@ namespace meseta::cli {
                                                  const KnownAgent& agent);
 // Prints a warning for each instance that cannot run while `agent` is drained, because its volume
 // is on that agent.
-void name_instances_that_stay_down(const MasterQuery& master, const KnownAgent& agent);
+void warn_of_stranded_instances(const MasterQuery& master, const KnownAgent& agent);
 
 }  // namespace meseta::cli

@@ -11,10 +11,10 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr Duration kEffectsLook = seconds(1);
+constexpr Duration kEffectsPoll = seconds(1);
 // How long a service must block a drain before this is reported. Getting an offer for a replacement
 // instance can take a few seconds.
-constexpr Duration kStuckDrain = seconds(10);
+constexpr Duration kStuckDrainDelay = seconds(10);
 
 // Returns the status of each service that the user may see, keyed by a name such as `shop/db`. Jobs
 // are left out. Returns an empty map if the request to the master fails.
@@ -34,7 +34,7 @@ std::map<std::string, services::ServiceStatus> visible_services(const MasterQuer
   return all;
 }
 
-bool has_help_coming(const services::ServiceStatus& service) {
+bool may_unblock_soon(const services::ServiceStatus& service) {
   return service.healthy > service.at_least ||
          std::any_of(service.instances.begin(), service.instances.end(),
                      [](const auto& one) { return one.state == "starting"; });
@@ -55,29 +55,29 @@ DrainEffects::DrainEffects(const MasterQuery& master, std::set<std::string> host
     const auto is_there = [&](const auto& one) { return hosts_.contains(one.hostname); };
     if (std::none_of(service.instances.begin(), service.instances.end(), is_there)) continue;
     affected_.insert(name);
-    if (service.at_least > 0) guarded_ = name;
+    if (service.at_least > 0) protected_service_ = name;
   }
 }
 
-std::string DrainEffects::obstacle(bool at_the_end) {
+std::string DrainEffects::wait_reason(bool at_the_end) {
   const Duration now = watch_.elapsed();
-  if (guarded_.empty() || (now < next_look_ && !at_the_end)) return "";
-  next_look_ = now + kEffectsLook;
+  if (protected_service_.empty() || (now < next_poll_ && !at_the_end)) return "";
+  next_poll_ = now + kEffectsPoll;
   auto before = std::exchange(stuck_since_, {});
   for (const auto& [name, service] : visible_services(master_)) {
-    const auto stays = [&](const auto& one) {
+    const auto blocks_drain = [&](const auto& one) {
       return one.stop_blocked && hosts_.contains(one.hostname);
     };
-    if (std::none_of(service.instances.begin(), service.instances.end(), stays) ||
-        (!at_the_end && has_help_coming(service)))
+    if (std::none_of(service.instances.begin(), service.instances.end(), blocks_drain) ||
+        (!at_the_end && may_unblock_soon(service)))
       continue;
     const Duration since = stuck_since_[name] = before.try_emplace(name, now).first->second;
-    if (at_the_end || now - since >= kStuckDrain) return health_of(name, service);
+    if (at_the_end || now - since >= kStuckDrainDelay) return health_of(name, service);
   }
   return "";
 }
 
-void DrainEffects::name_short_ones() const {
+void DrainEffects::warn_of_degraded() const {
   if (affected_.empty()) return;
   for (const auto& [name, service] : visible_services(master_, "instances=false")) {
     if (affected_.contains(name) && service.healthy < service.wanted)

@@ -18,23 +18,23 @@ class DrainEffects {
 
   // Returns the name of one affected service that sets `at_least`, such as `shop/db`, or an empty
   // string if there is no such service.
-  [[nodiscard]] const std::string& guarded() const { return guarded_; }
+  [[nodiscard]] const std::string& protected_service() const { return protected_service_; }
   // Returns a description of a service whose `at_least` keeps an instance on the drained hosts, or
   // an empty string if there is none. A service is reported only after it has been blocked for 10
   // seconds with no replacement starting. If `at_the_end` is true, any blocked service is reported
   // at once.
-  [[nodiscard]] std::string obstacle(bool at_the_end = false);
+  [[nodiscard]] std::string wait_reason(bool at_the_end = false);
   // Prints a warning for each affected service that has fewer healthy instances than it should
   // have.
-  void name_short_ones() const;
+  void warn_of_degraded() const;
 
  private:
   const MasterQuery& master_;
   std::set<std::string> hosts_;
   std::set<std::string> affected_;
-  std::string guarded_;
+  std::string protected_service_;
   planning::Stopwatch watch_;
-  Duration next_look_;
+  Duration next_poll_;
   // The time since which each service has blocked the drain, keyed by service name.
   std::map<std::string, Duration> stuck_since_;
 };

@@ -7,8 +7,8 @@
 
 namespace meseta::cli {
 
-int stuck_drain(const std::string& obstacle) {
-  complain(without_controls("the drain is blocked by at_least: " + obstacle +
+int report_stuck_drain(const std::string& wait_reason) {
+  complain(without_controls("the drain is blocked by at_least: " + wait_reason +
                             ". It continues as soon as it can; --force completes it now, and "
                             "`meseta reactivate` undoes it"));
   return Missed;
@@ -25,7 +25,7 @@ bool DrainProgress::waits_for(const KnownAgent& agent) {
   if (unnamed > 0) {
     names += (names.empty() ? "" : " and ") + std::to_string(unnamed) + " not shown";
   }
-  if (std::exchange(said_[agent.id], names) != names) {
+  if (std::exchange(printed_[agent.id], names) != names) {
     complain(without_controls("waiting for instances to leave " + agent.hostname + ": " + names));
   }
   return true;

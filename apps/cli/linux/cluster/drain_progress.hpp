@@ -15,7 +15,7 @@ inline constexpr std::chrono::milliseconds kDrainPoll(200);
 
 // Reports on stderr that the `at_least` of a service blocks the drain, and returns the exit status
 // for the command.
-int stuck_drain(const std::string& obstacle);
+int report_stuck_drain(const std::string& wait_reason);
 
 class DrainProgress {
  public:
@@ -26,7 +26,7 @@ class DrainProgress {
 
  private:
   // The list of instances that was last printed for each agent, keyed by agent id.
-  std::map<std::string, std::string> said_;
+  std::map<std::string, std::string> printed_;
 };
 
 }  // namespace meseta::cli

@@ -116,7 +116,7 @@ int print_events(const Flags& flags) {
 }  // namespace
 
 Command events_command() {
-  static const CommandLine kLine = MasterQuery::line(
+  static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "events",
        .summary = "Print changes of tasks, agents and frameworks until Ctrl-C.",
        .about = "Each event is one line. If the leader stops, the command looks for a new leader "

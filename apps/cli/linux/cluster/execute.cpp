@@ -178,9 +178,9 @@ Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& tas
   return status;
 }
 
-Result<double> amount_of(const Flags& flags, const std::string& name, double standard) {
+Result<double> amount_of(const Flags& flags, const std::string& name, double default_value) {
   const auto text = flags.get(name);
-  if (!text) return standard;
+  if (!text) return default_value;
   const auto quantity = parse_quantity(*text);
   if (!quantity) return invalid_value("--" + name, *text, "a number such as 4 or 0.125");
   return static_cast<double>(quantity->milli) / 1000;
@@ -195,7 +195,7 @@ Result<void> read_priority_flag(const Flags& flags, api::ClientTask& task) {
   return invalid_value("--priority", *text, "a whole number from -1000000000 to 1000000000");
 }
 
-Result<api::DescribedTask> described_task(const Flags& flags, const api::ClientTask& standard) {
+Result<api::DescribedTask> described_task(const Flags& flags, const api::ClientTask& defaults) {
   for (const char* const name : {"command", "name", "cpus", "mem", "env", "user", "docker-image",
                                  "volume", "port", "network", "image", "gpus", "secret",
                                  "secret-file", "persistent-volume", "agent", "priority"}) {
@@ -211,7 +211,7 @@ Result<api::DescribedTask> described_task(const Flags& flags, const api::ClientT
     return refuse(json->describe(valid.error().message));
   }
   warn_of(*json, api::unknown_task_fields(json->text));
-  auto task = api::read_task(json->text, standard);
+  auto task = api::read_task(json->text, defaults);
   if (!task) return refuse(json->describe(task.error().message));
   return task;
 }
@@ -242,14 +242,14 @@ Result<api::DescribedTask> task_of(const Flags& flags) {
   if (!flags.has("command") && !flags.has("docker-image") && !flags.has("image")) {
     return refuse("missing --command or --task; expected for example --command 'echo hello'");
   }
-  TRY(read_place_flags(flags, task));
+  TRY(read_placement_flags(flags, task));
   return api::describe(task);
 }
 
 // Fails if a flag that configures containers or modules is given. These flags apply only to the
 // temporary cluster of `meseta execute`, because the agents of an existing cluster have their own
 // settings.
-Result<void> check_no_options(const Flags& flags) {
+Result<void> check_no_agent_flags(const Flags& flags) {
   std::vector<std::string> names{"modules", "modules-dir"};
   for (const OptionFlag& option : container_options()) names.push_back(option.flag.name);
   for (const std::string& name : names) {
@@ -283,7 +283,7 @@ Result<SingleTask::Options> task_options_of(const Flags& flags) {
 // line, it first prints which cluster is used.
 Result<int> run_in_cluster(const Flags& flags, const api::DescribedTask& task,
                            SingleTask::Options options) {
-  TRY(check_no_options(flags));
+  TRY(check_no_agent_flags(flags));
   auto masters = MasterQuery::of(flags);
   TRY(masters);
   if (const std::string source = flags.source("master"); !source.empty()) {

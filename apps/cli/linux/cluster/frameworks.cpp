@@ -45,7 +45,7 @@ int frameworks(const Flags& flags) {
 }  // namespace
 
 Command frameworks_command() {
-  static const CommandLine kLine = MasterQuery::line(
+  static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "frameworks",
        .summary = "List frameworks with the resources that they use.",
        .flags = {{.name = "all", .help = "Include frameworks that have ended."}}});

@@ -77,11 +77,11 @@ Result<std::vector<HeldData>> data_on(const MasterQuery& master, const KnownAgen
 
 Loss loss_of_agent(const MasterQuery& master, const KnownAgent& agent, const std::string& action,
                    bool moves_data) {
-  Loss loss{.action = action, .fate = "takes out of the cluster"};
+  Loss loss{.action = action, .consequence = "takes out of the cluster"};
   if (!list_in(agent.entry, "used_resources_full").empty())
-    loss.evident.push_back("the tasks that run on " + agent.hostname);
+    loss.other_items.push_back("the tasks that run on " + agent.hostname);
   const auto held = data_on(master, agent);
-  if (!held) loss.doubt = held.error().message;
+  if (!held) loss.incomplete_reason = held.error().message;
   for (const HeldData& one : held.value_or(std::vector<HeldData>())) {
     const bool can_move = one.is_current() && is_connected(agent.entry);
     if (can_move && moves_data) continue;
@@ -89,7 +89,7 @@ Loss loss_of_agent(const MasterQuery& master, const KnownAgent& agent, const std
     if (can_move) loss.alternative = advice_to_move_data(agent.hostname);
   }
   if (!loss.data.empty())
-    loss.way_back = data_recovery_advice(master.copy().get("/machines").has_value());
+    loss.recovery_advice = data_recovery_advice(master.copy().get("/machines").has_value());
   return loss;
 }
 

@@ -48,7 +48,7 @@ int kill(const Flags& flags) {
 }  // namespace
 
 Command kill_command() {
-  static const CommandLine kLine = MasterQuery::connected(kKillLine);
+  static const CommandLine kLine = MasterQuery::with_connection_flags(kKillLine);
   return {Purpose::RunTasks, &kLine, kill};
 }
 

@@ -12,19 +12,20 @@ constexpr std::size_t kListedLossesMax = 50;
 
 std::string notice_of(const Loss& loss, bool can_stop) {
   std::vector<std::string> items = loss.data;
-  if (can_stop) items.insert(items.end(), loss.evident.begin(), loss.evident.end());
+  if (can_stop) items.insert(items.end(), loss.other_items.begin(), loss.other_items.end());
   std::string text;
   const auto add = [&](const std::string& line) {
     if (!line.empty()) text += (text.empty() ? "" : "\n") + without_controls(line);
   };
-  if (!items.empty()) add("this " + loss.fate + ":");
+  if (!items.empty()) add("this " + loss.consequence + ":");
   for (std::size_t i = 0; i < std::min(items.size(), kListedLossesMax); ++i) add("  " + items[i]);
   if (items.size() > kListedLossesMax)
     add("  and " + std::to_string(items.size() - kListedLossesMax) + " more");
-  if (!loss.doubt.empty()) add("cannot tell which data this affects: " + loss.doubt);
+  if (!loss.incomplete_reason.empty())
+    add("cannot tell which data this affects: " + loss.incomplete_reason);
   if (loss.data.empty()) return text;
   if (can_stop) add(loss.alternative);
-  add(loss.way_back);
+  add(loss.recovery_advice);
   return text;
 }
 
@@ -32,10 +33,10 @@ std::string notice_of(const Loss& loss, bool can_stop) {
 
 GuardAnswer answer_to(const Loss& loss, Effect effect, Consent consent) {
   const bool needs_yes = effect == Effect::Destroys || !loss.missing_flag.empty();
-  const bool loses =
-      needs_yes || !loss.data.empty() || !loss.evident.empty() || !loss.doubt.empty();
-  if (!loses || consent.says_yes || (!consent.at_terminal && !needs_yes))
-    return {.kind = GuardAnswer::Kind::GoOn, .notice = notice_of(loss, false)};
+  const bool loses = needs_yes || !loss.data.empty() || !loss.other_items.empty() ||
+                     !loss.incomplete_reason.empty();
+  if (!loses || consent.has_yes_flag || (!consent.at_terminal && !needs_yes))
+    return {.kind = GuardAnswer::Kind::Proceed, .notice = notice_of(loss, false)};
   if (consent.at_terminal)
     return {GuardAnswer::Kind::Ask, notice_of(loss, true), loss.action + "?"};
   const std::string flags = loss.missing_flag.empty() ? "--yes" : loss.missing_flag + " or --yes";

@@ -27,34 +27,34 @@ struct Loss {
   std::string action;
   // What happens to the listed items, such as `deletes for good`. The list is printed under the
   // heading "this FATE:".
-  std::string fate;
+  std::string consequence;
   // One line for each piece of data that is lost and that the command line does not name
   // explicitly.
   std::vector<std::string> data;
   // One line for each other item that is lost, such as running tasks. These lines are printed only
   // when the command asks or is refused.
-  std::vector<std::string> evident;
-  // The reason why `data` and `evident` may be incomplete, or empty if they are complete.
-  std::string doubt;
+  std::vector<std::string> other_items;
+  // The reason why `data` and `other_items` may be incomplete, or empty if they are complete.
+  std::string incomplete_reason;
   // Advice on how to keep the data, or empty if there is none. It is shown only while the user can
   // still cancel the command.
   std::string alternative;
   // Advice on how to recover the data after the command, or empty if the data cannot be recovered.
-  std::string way_back;
+  std::string recovery_advice;
   // A flag that the command requires for this loss but that the user has not given. It is usually
   // empty. If it is set, the command needs a confirmation even in a script.
   std::string missing_flag;
 };
 
 struct Consent {
-  bool says_yes = false;  // True if the user gave --yes.
+  bool has_yes_flag = false;  // True if the user gave --yes.
   bool at_terminal = false;
 };
 
 struct GuardAnswer {
-  enum class Kind : std::uint8_t { GoOn, Ask, Refuse };
+  enum class Kind : std::uint8_t { Proceed, Ask, Refuse };
 
-  Kind kind = Kind::GoOn;
+  Kind kind = Kind::Proceed;
   // The lines to print before `text`, without a final newline. It may be empty.
   std::string notice;
   std::string text;  // The confirmation question for Ask, or the error message for Refuse.

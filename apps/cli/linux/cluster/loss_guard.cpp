@@ -23,7 +23,7 @@ Effect guarded_effect(std::string_view command) {
 // terminal on stdin, and stderr is a terminal.
 bool can_ask() { return tcgetpgrp(STDIN_FILENO) == getpgrp() && isatty(STDERR_FILENO) != 0; }
 
-bool agrees(const std::string& question) {
+bool ask_confirmation(const std::string& question) {
   std::cerr << without_controls(question) << " [y/N] ";
   std::string answer;
   std::getline(std::cin, answer);
@@ -42,11 +42,11 @@ Flag yes_flag(std::string_view command) {
 }
 
 Result<void> guard_loss(std::string_view command, const Flags& flags, const Loss& loss) {
-  const GuardAnswer answer = answer_to(loss, guarded_effect(command),
-                                       {.says_yes = flags.has("yes"), .at_terminal = can_ask()});
+  const GuardAnswer answer = answer_to(
+      loss, guarded_effect(command), {.has_yes_flag = flags.has("yes"), .at_terminal = can_ask()});
   if (!answer.notice.empty()) complain(answer.notice);
   if (answer.kind == GuardAnswer::Kind::Refuse) return refuse(answer.text);
-  if (answer.kind == GuardAnswer::Kind::Ask && !agrees(answer.text))
+  if (answer.kind == GuardAnswer::Kind::Ask && !ask_confirmation(answer.text))
     return refuse("nothing was changed");
   return {};
 }

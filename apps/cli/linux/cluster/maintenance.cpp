@@ -133,13 +133,13 @@ Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
   for (const Json window : list_in(*plan, kWindows)) {
     std::vector<std::string> others;
     for (const Json machine : list_in(window, "machine_ids")) {
-      const auto is_its = [&](const std::string& name) {
+      const auto matches = [&](const std::string& name) {
         return equals_ignoring_case(name, text_in(machine, "hostname")) ||
                name == text_in(machine, "ip");
       };
-      const bool named = std::any_of(names->begin(), names->end(), is_its);
+      const bool named = std::any_of(names->begin(), names->end(), matches);
       (named ? split.named : others).push_back(simdjson::minify(machine));
-      std::erase_if(split.unscheduled, is_its);
+      std::erase_if(split.unscheduled, matches);
       if (!named) continue;
       for (const AgentAddress& agent : connected) {
         if (!agent.is_on(machine)) continue;
@@ -223,7 +223,7 @@ struct MovedInstances {
   std::vector<std::string> undo;
   // A description of the service whose `at_least` blocks the drain, or empty if all instances have
   // moved.
-  std::string obstacle;
+  std::string wait_reason;
 };
 
 // Drains each of `agents` that runs service instances of a namespace, and waits until those
@@ -257,9 +257,9 @@ Result<MovedInstances> move_instances(MasterQuery& master, const std::set<std::s
       if (state == "active") undo.push_back(call);
     }
     if (occupied.empty()) return MovedInstances{undo};
-    if (std::string why = effects.obstacle(); !why.empty()) return MovedInstances{{}, why};
+    if (std::string why = effects.wait_reason(); !why.empty()) return MovedInstances{{}, why};
   }
-  if (std::string why = effects.obstacle(true); !why.empty()) return MovedInstances{{}, why};
+  if (std::string why = effects.wait_reason(true); !why.empty()) return MovedInstances{{}, why};
   return refuse("instances are still moving after " + print_duration(timeout.ns) +
                 "; see `meseta ps`, or end them with --force. Their agents are drained until "
                 "`meseta reactivate`");
@@ -274,7 +274,7 @@ Result<int> take_down(MasterQuery& master, const Flags& flags) {
   DrainEffects effects(master, split->hosts);
   const auto moved = move_instances(master, split->agents, *timeout, effects);
   TRY(moved);
-  if (!moved->obstacle.empty()) return stuck_drain(moved->obstacle);
+  if (!moved->wait_reason.empty()) return report_stuck_drain(moved->wait_reason);
   const auto started = change_machines(master, flags, "START_MAINTENANCE");
   for (const std::string& call : moved->undo) {
     if (const auto done = master.change("REACTIVATE_AGENT", call, Repeat::Harmless); !done) {
@@ -283,7 +283,7 @@ Result<int> take_down(MasterQuery& master, const Flags& flags) {
     }
   }
   TRY(started);
-  effects.name_short_ones();
+  effects.warn_of_degraded();
   return print_out(report_line("Started the maintenance of " + flags.argument()), Met);
 }
 

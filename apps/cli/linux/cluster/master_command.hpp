@@ -23,14 +23,14 @@ int run_with_master(MasterAction action, const Flags& flags);
 // master are added to `line`.
 template <MasterAction Action>
 Command command_of(CommandLine line, Purpose purpose = Purpose::Operate) {
-  static const CommandLine kLine = MasterQuery::connected(std::move(line));
+  static const CommandLine kLine = MasterQuery::with_connection_flags(std::move(line));
   return {purpose, &kLine, [](const Flags& flags) { return run_with_master(Action, flags); }};
 }
 
 // Like command_of(), but for an action that prints its own output and returns the exit status.
 template <Result<int> (*Action)(MasterQuery&, const Flags&)>
 Command command_with_status(CommandLine line) {
-  static const CommandLine kLine = MasterQuery::connected(std::move(line));
+  static const CommandLine kLine = MasterQuery::with_connection_flags(std::move(line));
   return {Purpose::Operate, &kLine, [](const Flags& flags) {
             auto master = MasterQuery::of(flags);
             const Result<int> status =

@@ -39,17 +39,17 @@ constexpr const char* kRequestTimeout = "30s";
 constexpr std::chrono::milliseconds kElectionPause(200);
 // The minimum time for a search for the leader when the request's timeout is nearly used up. With
 // less time, masters that do answer would appear to be unresponsive.
-constexpr Duration kLastSearch = seconds(1);
+constexpr Duration kLeaderSearchMin = seconds(1);
 constexpr std::size_t kAnswerBytesMax = simdjson::SIMDJSON_MAXSIZE_BYTES;  // 4 GiB.
 // How much of a page print() buffers before it starts to print. The request can be retried as long
 // as nothing has been printed.
-constexpr std::size_t kHeldBytesMax = 16U << 20U;
+constexpr std::size_t kBufferedBytesMax = 16U << 20U;
 
 std::string first_line_of(const std::string& text) {
   return without_controls(text.substr(0, text.find('\n')));
 }
 
-HttpClient roomy(HttpClient client) {
+HttpClient with_large_limit(HttpClient client) {
   client.set_bytes_max(kAnswerBytesMax);
   return client;
 }
@@ -64,7 +64,7 @@ HttpClient timed_client(const std::shared_ptr<MasterFinder>& finder, const std::
     client->abandon_if(
         [finder](const std::string& silent) { return !finder->find_other_leader(silent).empty(); });
   }
-  return roomy(*std::move(client));
+  return with_large_limit(*std::move(client));
 }
 
 // Returns a client with ten times the usual timeout, for operator API calls that return the whole
@@ -168,7 +168,7 @@ Flag MasterQuery::timeout_flag() {
       "--master can.");
 }
 
-CommandLine MasterQuery::connected(CommandLine line) {
+CommandLine MasterQuery::with_connection_flags(CommandLine line) {
   line.flags.push_back({.name = "master",
                         .value = "HOST:PORT",
                         .help = kMasterFlagHelp,
@@ -177,9 +177,9 @@ CommandLine MasterQuery::connected(CommandLine line) {
   return with_client_security(std::move(line));
 }
 
-CommandLine MasterQuery::line(CommandLine line) {
+CommandLine MasterQuery::with_query_flags(CommandLine line) {
   line.flags.push_back(json_flag());
-  return connected(std::move(line));
+  return with_connection_flags(std::move(line));
 }
 
 Result<MasterQuery> MasterQuery::of(const Flags& flags) {
@@ -218,7 +218,7 @@ MasterQuery MasterQuery::copy() const {
   return other;
 }
 
-MasterQuery MasterQuery::hurried(Duration timeout) const {
+MasterQuery MasterQuery::with_timeout(Duration timeout) const {
   MasterFinder::Options options = finder_->options();
   options.timeout = std::min(options.timeout, timeout);
   MasterQuery other = copy();
@@ -226,14 +226,14 @@ MasterQuery MasterQuery::hurried(Duration timeout) const {
   return other;
 }
 
-HttpClient MasterQuery::client() const { return roomy(finder_->leader_client(leader_)); }
+HttpClient MasterQuery::client() const { return with_large_limit(finder_->leader_client(leader_)); }
 
 Result<void> MasterQuery::send(const HttpRequest& request, Repeat repeat) {
   return try_masters([&](const HttpClient& master) { return master.ask(request); }, repeat, true);
 }
 
-Result<std::unique_ptr<RecordStream>> MasterQuery::listen(const HttpRequest& request,
-                                                          bool patient) {
+Result<std::unique_ptr<RecordStream>> MasterQuery::open_stream(const HttpRequest& request,
+                                                               bool patient) {
   std::unique_ptr<RecordStream> stream;
   const auto attempt = [&](const HttpClient& master) {
     return master.open(request).map([&](std::unique_ptr<RecordStream> opened) {
@@ -252,7 +252,7 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
   const Duration timeout = finder_->options().timeout;
   status_ = 0;
   for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
-    const Duration left = std::max(timeout - watch.elapsed(), std::min(timeout, kLastSearch));
+    const Duration left = std::max(timeout - watch.elapsed(), std::min(timeout, kLeaderSearchMin));
     const auto leader = leader_.empty() ? finder_->leader(left) : std::exchange(leader_, "");
     MasterFinder::NoLeader miss = leader ? MasterFinder::NoLeader() : leader.error();
     ErrorKind kind = ErrorKind::Other;
@@ -342,7 +342,7 @@ Result<void> MasterQuery::print(const std::string& path, const std::string& quer
     std::string held;
     const auto take = [&](const std::string& part) -> ErrorOr<void> {
       held += part;
-      if (!begun && held.size() < kHeldBytesMax) return {};
+      if (!begun && held.size() < kBufferedBytesMax) return {};
       const std::size_t line_end = held.rfind('\n');
       if (line_end == std::string::npos) {
         if (held.size() < kAnswerBytesMax) return {};

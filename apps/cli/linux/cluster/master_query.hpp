@@ -41,9 +41,9 @@ class MasterQuery {
   // Returns the definition of --request-timeout for commands that connect to masters.
   [[nodiscard]] static Flag timeout_flag();
   // Returns `line` with --master, --request-timeout and the security flags added.
-  [[nodiscard]] static CommandLine connected(CommandLine line);
+  [[nodiscard]] static CommandLine with_connection_flags(CommandLine line);
   // Returns `line` with --json, --master, --request-timeout and the security flags added.
-  [[nodiscard]] static CommandLine line(CommandLine line);
+  [[nodiscard]] static CommandLine with_query_flags(CommandLine line);
   // Creates a connection to the masters that --master names. Without that flag, it uses the default
   // address of `meseta local`.
   [[nodiscard]] static Result<MasterQuery> of(const Flags& flags);
@@ -54,7 +54,7 @@ class MasterQuery {
   // Returns a separate connection to the same masters, which another thread can use.
   [[nodiscard]] MasterQuery copy() const;
   // Returns a separate connection to the same masters that waits at most `timeout` for an answer.
-  [[nodiscard]] MasterQuery hurried(Duration timeout) const;
+  [[nodiscard]] MasterQuery with_timeout(Duration timeout) const;
 
   // Sends a GET request and returns the parsed JSON response.
   [[nodiscard]] Result<Json> get(const std::string& path, const std::string& query = "");
@@ -81,8 +81,8 @@ class MasterQuery {
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> subscribe(bool with_state);
   // Sends `request` and returns its response as a stream of records. If the masters are electing a
   // leader, it waits for the election only if `patient` is true.
-  [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request,
-                                                             bool patient);
+  [[nodiscard]] Result<std::unique_ptr<RecordStream>> open_stream(const HttpRequest& request,
+                                                                  bool patient);
   // Returns an HTTP client for the master that answered the latest request.
   [[nodiscard]] HttpClient client() const;
 

@@ -18,7 +18,7 @@ namespace meseta::cli {
 namespace {
 
 // How long to wait for the other masters after the first master has answered.
-constexpr std::chrono::seconds kOtherMastersPatience(1);
+constexpr std::chrono::seconds kOtherMastersTimeout(1);
 
 Result<std::string> masters_known_to(const HttpClient& master, const std::string& address) {
   const auto answer = master.ask({.method = "GET", .path = "/masters"});
@@ -59,7 +59,7 @@ Result<std::vector<std::string>> pages_of_masters(const MasterFinder& finder) {
         continue;
       const Result<std::string> page = answer.get();
       page ? pages.push_back(*page) : errors.push_back(page.error().message);
-      if (page) end = std::min(end, std::chrono::steady_clock::now() + kOtherMastersPatience);
+      if (page) end = std::min(end, std::chrono::steady_clock::now() + kOtherMastersTimeout);
     }
   }
   if (pages.empty()) return refuse("cannot list the masters: " + join_texts(errors, "; "));
@@ -131,7 +131,7 @@ int list_masters(const Flags& flags) {
 }  // namespace
 
 Command masters_command() {
-  static const CommandLine kLine = MasterQuery::line(
+  static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "masters",
        .summary = "List masters with role and version, or say why there is no leader."});
   return {Purpose::Inspect, &kLine, list_masters};

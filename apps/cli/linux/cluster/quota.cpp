@@ -146,7 +146,7 @@ Result<std::string> quota_json(const std::string& flag, const std::string& text)
 }
 
 // Returns the current quota configuration of the role, or nullopt if the role has no quota.
-Result<std::optional<Json>> present_quota(MasterQuery& master, const std::string& role) {
+Result<std::optional<Json>> current_quota(MasterQuery& master, const std::string& role) {
   const auto answer = master.read("GET_QUOTA");
   TRY(answer);
   for (const Json config : list_in(*answer, kQuotaConfigs)) {
@@ -165,7 +165,7 @@ Result<void> update_quota(MasterQuery& master, const Flags& flags, QuotaMembers 
 
 // Returns the quota settings that the flags change. A setting that the flags remove has the value
 // `null`.
-Result<QuotaMembers> asked_settings(const Flags& flags) {
+Result<QuotaMembers> requested_settings(const Flags& flags) {
   QuotaMembers settings;
   if (flags.has("lend") || flags.get("lend"))
     settings.emplace_back("lend", flags.has("lend") ? "true" : "null");
@@ -190,14 +190,14 @@ Result<QuotaMembers> asked_settings(const Flags& flags) {
   return settings;
 }
 
-// Reads the quota back to check that the master stored `terms`, the lending and priority settings.
-// An older master silently ignores fields that it does not know.
-Result<void> confirm_terms(MasterQuery& master, const std::string& role, const QuotaMembers& terms,
-                           bool has_amounts) {
-  if (terms.empty()) return {};
-  const auto stored = present_quota(master, role);
+// Reads the quota back to check that the master stored `settings`, the lending and priority
+// settings. An older master silently ignores fields that it does not know.
+Result<void> verify_settings(MasterQuery& master, const std::string& role,
+                             const QuotaMembers& settings, bool has_amounts) {
+  if (settings.empty()) return {};
+  const auto stored = current_quota(master, role);
   TRY(stored);
-  if (*stored ? json_at(**stored, terms.front().first).has_value() : has_amounts) return {};
+  if (*stored ? json_at(**stored, settings.front().first).has_value() : has_amounts) return {};
   return refuse(*stored ? "the master supports neither lending nor priorities, and has set only "
                           "the guarantee and the limit; upgrade the masters"
                         : "the master shows no priorities for the role '" + role +
@@ -209,9 +209,9 @@ Result<void> confirm_terms(MasterQuery& master, const std::string& role, const Q
 // the current settings are read first and merged with `settings`. Returns false if the role had no
 // quota before the change and has none after it.
 Result<bool> replace_quota(MasterQuery& master, const Flags& flags, const QuotaMembers& settings) {
-  const auto present = present_quota(master, flags.argument());
+  const auto present = current_quota(master, flags.argument());
   TRY(present);
-  QuotaMembers terms;
+  QuotaMembers to_verify;
   QuotaMembers amounts;
   for (const std::string key : kQuotaKeys) {
     const auto asked = std::ranges::find(settings, key, &QuotaMembers::value_type::first);
@@ -220,13 +220,13 @@ Result<bool> replace_quota(MasterQuery& master, const Flags& flags, const QuotaM
                               : kept                  ? value_text(*kept)
                                                       : "null";
     if (value != "null" && value != "false" && value != "{}")
-      (key == "guarantees" || key == "limits" ? amounts : terms).emplace_back(key, value);
+      (key == "guarantees" || key == "limits" ? amounts : to_verify).emplace_back(key, value);
   }
-  if (!*present && terms.empty() && amounts.empty()) return false;
-  QuotaMembers config = terms;
+  if (!*present && to_verify.empty() && amounts.empty()) return false;
+  QuotaMembers config = to_verify;
   config.insert(config.end(), amounts.begin(), amounts.end());
   TRY(update_quota(master, flags, config));
-  TRY(confirm_terms(master, flags.argument(), terms, !amounts.empty()));
+  TRY(verify_settings(master, flags.argument(), to_verify, !amounts.empty()));
   return true;
 }
 
@@ -245,7 +245,7 @@ Result<bool> change_quota(MasterQuery& master, const Flags& flags, const QuotaMe
 }
 
 Result<std::string> set_quota(MasterQuery& master, const Flags& flags) {
-  const auto settings = asked_settings(flags);
+  const auto settings = requested_settings(flags);
   TRY(settings);
   if (settings->empty()) {
     return refuse(

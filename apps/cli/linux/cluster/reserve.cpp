@@ -99,12 +99,12 @@ Result<std::string> unreserve(MasterQuery& master, const Flags& flags) {
   return report_line("Unreserved " + to_string(freed.to_unreserved()) + place);
 }
 
-std::vector<Flag> reservation_flags(const std::string& standard) {
+std::vector<Flag> reservation_flags(const std::string& default_value) {
   return {{.name = "role", .value = "ROLE", .help = "Role of the reservation."},
           {.name = "resources",
            .value = std::string(kEntries),
            .help = "Resources, such as 'cpus:2;mem:1024'. mem and disk are in MB.",
-           .standard = standard}};
+           .standard = default_value}};
 }
 
 }  // namespace

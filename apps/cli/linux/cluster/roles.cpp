@@ -45,7 +45,7 @@ int roles(const Flags& flags) { return print_page(flags, "/roles", "", 5, rows_o
 }  // namespace
 
 Command roles_command() {
-  static const CommandLine kLine = MasterQuery::line(
+  static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "roles", .summary = "List roles with their weights, quotas and used resources."});
   return {Purpose::Inspect, &kLine, roles};
 }

@@ -33,7 +33,7 @@ constexpr Duration kExitStatusWait = seconds(15);
 constexpr Duration kExecutorWait = seconds(30);
 constexpr Duration kTeardownWait = seconds(10);
 
-constexpr const char* kNoRoomMade = "no task is preempted for this one: ";
+constexpr const char* kNoPreemptionText = "no task is preempted for this one: ";
 
 // Returns the exit status that the message of the task's final status update describes. No other
 // field of the update says how the task ended.
@@ -48,9 +48,9 @@ int exit_status(std::string_view message) {
 
 // Returns a function that opens a subscription to the leader. Only the first subscription waits for
 // an election. Later attempts fail at once and are retried until the failover timeout expires.
-RemoteFramework::Open at_leader(const std::shared_ptr<MasterQuery>& masters) {
+RemoteFramework::Open leader_subscriber(const std::shared_ptr<MasterQuery>& masters) {
   return [masters](const HttpRequest& call, std::size_t lost) -> Result<MasterStream::Opened> {
-    auto events = masters->listen(call, lost == 0);
+    auto events = masters->open_stream(call, lost == 0);
     TRY(events);
     return MasterStream::Opened{*std::move(events), masters->client()};
   };
@@ -62,17 +62,17 @@ SingleTask::SingleTask(MasterQuery masters, api::DescribedTask task, Options opt
     : masters_(std::make_shared<MasterQuery>(std::move(masters))),
       task_(std::move(task)),
       options_(std::move(options)),
-      framework_(reactor_, at_leader(masters_)) {}
+      framework_(reactor_, leader_subscriber(masters_)) {}
 
 Result<int> SingleTask::run(const std::function<int()>& take_signal) {
   reactor_.after_turns([this] { framework_.flush(); });
   reactor_.after(kSilentWait, [this] { report_waiting(); });
   framework_.start(*this, make_ref(options_.framework), "");
-  while (!end_ && (launched_ || interrupted_ == 0)) {
+  while (!final_update_ && (launched_ || interrupt_signal_ == 0)) {
     TRY(check_progress());
     reactor_.run_for(kSignalPoll);
     if (const int signal = take_signal(); signal > 0) {
-      interrupted_ = signal;
+      interrupt_signal_ = signal;
       framework_.wake();
     }
   }
@@ -81,21 +81,24 @@ Result<int> SingleTask::run(const std::function<int()>& take_signal) {
 
 Result<void> SingleTask::check_progress() const {
   if (framework_.refused()) return refuse(framework_.problem());
-  if (options_.one_agent && !launched_ && !offered_.empty()) {
+  if (options_.one_agent && !launched_ && !too_small_offer_.empty()) {
     return refuse("the task needs " + to_string(task_.resources) + ", and this machine has " +
-                  offered_);
+                  too_small_offer_);
   }
   if (framework_.subscribed() || framework_.problem().empty()) return {};
-  if (loss_.empty()) return refuse("cannot subscribe to the master: " + framework_.problem());
-  const bool overdue = reactor_.clock().now() - lost_at_ >= options_.framework.failover_timeout;
-  if (overdue || interrupted_ != 0) return refuse(loss_);
+  if (disconnect_error_.empty())
+    return refuse("cannot subscribe to the master: " + framework_.problem());
+  const bool overdue =
+      reactor_.clock().now() - disconnected_at_ >= options_.framework.failover_timeout;
+  if (overdue || interrupt_signal_ != 0) return refuse(disconnect_error_);
   return {};
 }
 
 void SingleTask::report_waiting() const {
-  if (launched_ || interrupted_ != 0) return;
-  std::string latest = offered_.empty() ? "" : "; the latest had " + offered_;
-  if (demands_) latest = "; see `meseta why --framework " + without_controls(framework_.id()) + "`";
+  if (launched_ || interrupt_signal_ != 0) return;
+  std::string latest = too_small_offer_.empty() ? "" : "; the latest had " + too_small_offer_;
+  if (has_demand_)
+    latest = "; see `meseta why --framework " + without_controls(framework_.id()) + "`";
   // Ask the master for the reason. Only the master knows what prevents offers or makes them
   // smaller, such as a quota limit.
   if (framework_.subscribed()) {
@@ -113,7 +116,7 @@ void SingleTask::started(Time, Calls& calls) {
 }
 
 void SingleTask::subscribed(FrameworkId, Time, Calls& calls) {
-  if (options_.one_agent || interrupted_ != 0) return;
+  if (options_.one_agent || interrupt_signal_ != 0) return;
   const auto& [preempts, highest] = framework_.preemption();
   if (task_.priority && !preempts) {
     warn_once("the priority has no effect: it needs a Meseta master with --preemption");
@@ -123,26 +126,26 @@ void SingleTask::subscribed(FrameworkId, Time, Calls& calls) {
               options_.framework.roles.front().str() + "'; see `meseta quota`");
   }
   if (!launched_) {
-    ask(calls);
+    request_offers(calls);
   } else if (preempts) {
     calls.suppress();
   }
 }
 
-void SingleTask::ask(Calls& calls) {
-  if (!framework_.preemption().enabled) return ask_for_all(calls);
+void SingleTask::request_offers(Calls& calls) {
+  if (!framework_.preemption().enabled) return request_all_offers(calls);
   auto demand = demand_of_task(task_, options_.framework.roles.front(), masters_->copy());
   if (!demand) {
-    warn_once(kNoRoomMade + demand.error().message);
-    return ask_for_all(calls);
+    warn_once(kNoPreemptionText + demand.error().message);
+    return request_all_offers(calls);
   }
-  demands_ = true;
+  has_demand_ = true;
   calls.request(*std::move(demand));
   calls.revive();
 }
 
-void SingleTask::ask_for_all(Calls& calls) {
-  if (std::exchange(demands_, false)) calls.request({.role = options_.framework.roles.front()});
+void SingleTask::request_all_offers(Calls& calls) {
+  if (std::exchange(has_demand_, false)) calls.request({.role = options_.framework.roles.front()});
   calls.revive();
 }
 
@@ -153,14 +156,16 @@ void SingleTask::warn_once(const std::string& warning) {
 void SingleTask::offered(std::span<const Offer> offers, Time, Calls& calls) {
   Decline unused;
   for (const Offer& offer : offers) {
-    if (launched_ || interrupted_ != 0 || !launch(offer, calls)) unused.offers.push_back(offer.id);
+    if (launched_ || interrupt_signal_ != 0 || !launch(offer, calls))
+      unused.offers.push_back(offer.id);
   }
   if (unused.offers.empty()) return;
   // The task cannot use the offer that was made for its demand. Withdraw the demand, or the master
   // would preempt more tasks for nothing.
-  if (demands_ && !launched_ && interrupted_ == 0) {
-    warn_once(kNoRoomMade + ("it cannot use the resources that it was offered, " + offered_));
-    ask_for_all(calls);
+  if (has_demand_ && !launched_ && interrupt_signal_ == 0) {
+    warn_once(kNoPreemptionText +
+              ("it cannot use the resources that it was offered, " + too_small_offer_));
+    request_all_offers(calls);
   }
   calls.decline(std::move(unused));
 }
@@ -169,7 +174,7 @@ bool SingleTask::launch(const Offer& offer, Calls& calls) {
   const auto info =
       offer.shape.empty() ? task_.info_for(offer.resources) : task_.info_for_copy(offer.resources);
   if (!info || (!task_.agent.empty() && task_.agent != framework_.agent_id(offer.agent))) {
-    offered_ = to_string(offer.resources);
+    too_small_offer_ = to_string(offer.resources);
     return false;
   }
   const TaskInfo task{.name = Text(task_.id), .agent = offer.agent, .payload = Text(*info)};
@@ -182,14 +187,14 @@ bool SingleTask::launch(const Offer& offer, Calls& calls) {
 }
 
 void SingleTask::update(const StatusUpdate& status, Time now, Calls& calls) {
-  if (end_) return;
+  if (final_update_) return;
   const bool preempts = framework_.preemption().enabled;
   // A master with preemption can rescind an offer to free resources, even while the ACCEPT call for
   // that offer is in transit. In that case, ask for resources again.
   if (preempts && status.reason == StatusReason::InvalidOffers &&
-      status.source == StatusSource::Master && interrupted_ == 0) {
+      status.source == StatusSource::Master && interrupt_signal_ == 0) {
     launched_ = false;
-    return ask(calls);
+    return request_offers(calls);
   }
   // An update that answers a reconciliation does not contain the exit status. Wait for the agent's
   // own update, which does.
@@ -205,7 +210,7 @@ void SingleTask::update(const StatusUpdate& status, Time now, Calls& calls) {
                             framework_.agent_id(status.agent));
   }
   if (!is_terminal(status.state)) return;
-  end_ = status;
+  final_update_ = status;
   reactor_.stop();
 }
 
@@ -215,17 +220,19 @@ std::vector<Reconcile::Claim> SingleTask::claims() const {
 }
 
 void SingleTask::disconnected(Time now, Calls&) {
-  lost_at_ = now;
-  loss_ = "lost the connection to the master: " + without_controls(framework_.problem());
-  const bool reconnects = !end_ && !ended_ && options_.framework.failover_timeout > Duration{};
-  if (reconnects) complain(loss_ + "; reconnecting");
+  disconnected_at_ = now;
+  disconnect_error_ =
+      "lost the connection to the master: " + without_controls(framework_.problem());
+  const bool reconnects =
+      !final_update_ && !ended_ && options_.framework.failover_timeout > Duration{};
+  if (reconnects) complain(disconnect_error_ + "; reconnecting");
 }
 
 // Runs when a signal has interrupted this program, or when the wait for the update with the exit
 // status has timed out.
 void SingleTask::woken(Time, Calls& calls) {
-  if (!launched_ || end_) return;
-  if (interrupted_ != 0) calls.kill(Text(task_.id), {});
+  if (!launched_ || final_update_) return;
+  if (interrupt_signal_ != 0) calls.kill(Text(task_.id), {});
   calls.reconcile(claims());
 }
 
@@ -241,28 +248,30 @@ int SingleTask::finish() {
     reactor_.run_for(milliseconds(1));
   tear_down();
   finish_output();
-  if (!end_) {
+  if (!final_update_) {
     complain("interrupted before the task was launched");
-    return kSignaled + interrupted_;
+    return kSignaled + interrupt_signal_;
   }
-  if (end_->state == TaskState::Finished) return 0;
-  complain(without_controls(std::string(to_string(end_->state)) + ": " + end_->message.str()));
-  if (interrupted_ != 0) return kSignaled + interrupted_;
+  if (final_update_->state == TaskState::Finished) return 0;
+  complain(without_controls(std::string(to_string(final_update_->state)) + ": " +
+                            final_update_->message.str()));
+  if (interrupt_signal_ != 0) return kSignaled + interrupt_signal_;
   const bool preempted =
-      end_->reason == StatusReason::ContainerPreempted && framework_.preemption().enabled;
+      final_update_->reason == StatusReason::ContainerPreempted && framework_.preemption().enabled;
   if (preempted) return kTryAgain;
   // Report a failure even if the exit status is 0, because a custom executor can exit with 0 after
   // its task has failed. Only for a killed task is the status 0 passed on.
-  const int status = exit_status(end_->message.view());
-  return status == 0 && end_->state != TaskState::Killed ? kFailed : status;
+  const int status = exit_status(final_update_->message.view());
+  return status == 0 && final_update_->state != TaskState::Killed ? kFailed : status;
 }
 
 // Removes the framework from the master, and resubscribes if the connection breaks in the meantime.
 // Without the teardown, the master would keep the framework, and a task that is merely unreachable,
 // for the whole failover timeout.
 void SingleTask::tear_down() {
-  const Duration patience =
-      interrupted_ != 0 ? Duration{} : std::min(kTeardownWait, options_.framework.failover_timeout);
+  const Duration patience = interrupt_signal_ != 0
+                                ? Duration{}
+                                : std::min(kTeardownWait, options_.framework.failover_timeout);
   const Time overdue = reactor_.clock().now() + patience;
   framework_.tear_down();
   while (!framework_.torn_down() && !framework_.ended_after_teardown() && !framework_.refused()) {
@@ -287,7 +296,8 @@ void SingleTask::follow(MasterQuery masters, const std::string& framework,
   if (!client) return complain("cannot read the output of the task: " + client.error().message);
   TaskOutput output(*client, framework, task_.executor);
   output.follow(ended_);
-  if (task_.has_executor && end_) output.follow_executor(masters.agent_path(), kExecutorWait);
+  if (task_.has_executor && final_update_)
+    output.follow_executor(masters.agent_path(), kExecutorWait);
 }
 
 }  // namespace meseta::cli

@@ -48,8 +48,8 @@ class SingleTask final : private SchedulerPolicy {
   void disconnected(Time now, Calls& calls) override;
   void woken(Time now, Calls& calls) override;
 
-  void ask(Calls& calls);
-  void ask_for_all(Calls& calls);
+  void request_offers(Calls& calls);
+  void request_all_offers(Calls& calls);
   void warn_once(const std::string& warning);
   [[nodiscard]] bool launch(const Offer& offer, Calls& calls);
   [[nodiscard]] Result<void> check_progress() const;
@@ -65,16 +65,16 @@ class SingleTask final : private SchedulerPolicy {
   Options options_;
   Reactor reactor_;
   RemoteFramework framework_;
-  std::string offered_;  // The resources of the latest offer that was too small.
+  std::string too_small_offer_;  // The resources of the latest offer that was too small.
   std::set<std::string> warned_;
-  bool demands_ = false;
+  bool has_demand_ = false;
   bool launched_ = false;
   // The number of the signal that interrupted this program, or 0 if there was none.
-  int interrupted_ = 0;
+  int interrupt_signal_ = 0;
   // The error message for the latest lost connection to the master, or empty if none was lost.
-  std::string loss_;
-  Time lost_at_;
-  std::optional<StatusUpdate> end_;
+  std::string disconnect_error_;
+  Time disconnected_at_;
+  std::optional<StatusUpdate> final_update_;
   std::thread follower_;
   std::atomic<bool> ended_ = false;
 };

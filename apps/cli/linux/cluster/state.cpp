@@ -77,7 +77,7 @@ int state(const Flags& flags) { return print_summary(flags, "totals", "/state", 
 }  // namespace
 
 Command state_command() {
-  static const CommandLine kLine = MasterQuery::line(
+  static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "state",
        .summary = "Show the state of the cluster: agents, frameworks, tasks, resources."});
   return {Purpose::Inspect, &kLine, state};

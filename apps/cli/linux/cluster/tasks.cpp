@@ -24,7 +24,7 @@ double age_of_state(Json task) {
 }
 
 // Returns a field of the task's latest status, or "-" if the field is missing.
-std::string of_latest_status(Json task, const char* field) {
+std::string latest_status_field(Json task, const char* field) {
   const std::vector<Json> statuses = list_in(task, "statuses");
   const std::string text = statuses.empty() ? "" : text_in(statuses.back(), field);
   return text.empty() ? "-" : text;
@@ -34,13 +34,13 @@ std::string of_latest_status(Json task, const char* field) {
 // tasks do not count, because their reason only says that the result of a check has changed.
 void add_sources_and_reasons(const std::vector<Json>& listed, TableRows& rows) {
   const auto has_reason = [](Json task) {
-    return text_in(task, "state") != "TASK_RUNNING" && of_latest_status(task, "reason") != "-";
+    return text_in(task, "state") != "TASK_RUNNING" && latest_status_field(task, "reason") != "-";
   };
   if (std::ranges::none_of(listed, has_reason)) return;
   rows.front().insert(rows.front().end(), {"SOURCE", "REASON"});
   for (std::size_t i = 0; i < listed.size(); ++i) {
     for (const char* const field : {"source", "reason"})
-      rows[i + 1].push_back(of_latest_status(listed[i], field));
+      rows[i + 1].push_back(latest_status_field(listed[i], field));
   }
 }
 
@@ -118,7 +118,7 @@ int tasks(const Flags& flags) {
 }  // namespace
 
 Command tasks_command() {
-  static const CommandLine kLine = MasterQuery::line(
+  static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "tasks",
        .summary = "List tasks, the newest first.",
        .flags = {

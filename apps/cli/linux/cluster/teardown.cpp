@@ -13,19 +13,20 @@ namespace {
 // Describes what is lost when the framework is removed: its tasks and its services. Its volumes are
 // not listed, because they are kept.
 Loss loss_of_framework(MasterQuery master, const std::string& id) {
-  Loss loss{.action = "Remove the framework " + id, .fate = "ends"};
+  Loss loss{.action = "Remove the framework " + id, .consequence = "ends"};
   if (const auto page = master.summary("frameworks", "/state-summary")) {
     for (const Json one : list_in(*page, "frameworks")) {
       if (text_in(one, "id") != id) continue;
-      loss.evident.push_back("the framework " + text_in(one, "name") + " with all its tasks");
+      loss.other_items.push_back("the framework " + text_in(one, "name") + " with all its tasks");
     }
   }
   const auto page = master.get("/services", "instances=false");
   for (const Json space : page ? list_in(*page, "namespaces") : std::vector<Json>()) {
     if (text_in(space, "framework_id") != id) continue;
     for (const Json service : list_in(space, "services")) {
-      loss.evident.push_back(text_in(space, "namespace") + "/" + text_in(service, "name") +
-                             (list_in(service, "volumes").empty() ? "" : ", whose data is kept"));
+      loss.other_items.push_back(
+          text_in(space, "namespace") + "/" + text_in(service, "name") +
+          (list_in(service, "volumes").empty() ? "" : ", whose data is kept"));
     }
   }
   return loss;

@@ -102,7 +102,7 @@ int show_top(const Flags& flags) {
 }  // namespace
 
 Command top_command() {
-  static const CommandLine kLine = MasterQuery::line(
+  static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "top",
        .summary = "Show the busiest frameworks and agents, or services.",
        .about = "The amounts are those allocated to tasks; --services and `meseta containers` show "

@@ -38,12 +38,12 @@ void add_use_headings(std::vector<std::string>& row) {
 void add_use_cells(const std::optional<UseFigures>& figures, std::vector<std::string>& row) {
   constexpr std::size_t kColumns = 7;
   if (!figures) return row.resize(row.size() + kColumns, "-");
-  const UseFigures& its = *figures;
-  row.insert(row.end(),
-             {cpus_cell(its.cpus), cpus_cell(its.cpus_request), cpus_cell(its.cpus_limit, "none"),
-              its.throttled ? std::to_string((*its.throttled + 5) / 10) + "%" : "-",
-              bytes_cell(its.memory), bytes_cell(its.memory_request),
-              bytes_cell(its.memory_limit, "none")});
+  const UseFigures& usage = *figures;
+  row.insert(row.end(), {cpus_cell(usage.cpus), cpus_cell(usage.cpus_request),
+                         cpus_cell(usage.cpus_limit, "none"),
+                         usage.throttled ? std::to_string((*usage.throttled + 5) / 10) + "%" : "-",
+                         bytes_cell(usage.memory), bytes_cell(usage.memory_request),
+                         bytes_cell(usage.memory_limit, "none")});
 }
 
 std::string fill_cell(const VolumeUse* volume) {

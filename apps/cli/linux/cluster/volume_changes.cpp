@@ -81,8 +81,8 @@ struct DiskCalls {
   // Unreserves `disk` if it was reserved specifically for the volume `id`. `report` describes the
   // change that the caller has just made. It is returned as the line to print, or included in the
   // error.
-  [[nodiscard]] Result<std::string> give_back(const Resource& disk, const std::string& id,
-                                              const std::string& report) const {
+  [[nodiscard]] Result<std::string> release_reservation(const Resource& disk, const std::string& id,
+                                                        const std::string& report) const {
     const Result<void> freed = is_reserved_for_volume(disk, id) ? unreserve(disk) : Result<void>();
     if (!freed) return refuse(report + ", but its disk stays reserved: " + freed.error().message);
     return report_line(report);
@@ -147,8 +147,8 @@ Result<std::string> create_volume(MasterQuery& master, const Flags& flags) {
   if (!same->empty()) return refuse("the " + same->front().title() + " already exists");
   // Refuse while the volumes of some agents are unknown. One of these agents could hold a volume
   // with this name, and a script would then continue with an empty volume instead of its data.
-  if (agents->away > 0)
-    return refuse(agents->away_text() + "; wait, or choose an active one with --agent");
+  if (agents->absent > 0)
+    return refuse(agents->absent_text() + "; wait, or choose an active one with --agent");
   const auto place = place_for({id, *role, flags.get("disk").value_or(""), *size}, agents->present);
   TRY(place);
 
@@ -219,37 +219,37 @@ Result<std::string> resize_volume(MasterQuery& master, const Flags& flags) {
   TRY(calls.change("SHRINK_VOLUME",
                    {{"volume", entry_json(volume->resource)},
                     {"subtract", json_object({{"value", to_string(difference.scalar)}})}}));
-  return calls.give_back(difference, volume->id(), report);
+  return calls.release_reservation(difference, volume->id(), report);
 }
 
 Result<std::string> destroy_volume(MasterQuery& master, const Flags& flags) {
   const auto volume = unused_volume(master, flags);
   TRY(volume);
   Loss loss{.action = "Destroy the " + volume->title() + ", with all its data",
-            .fate = "permanently deletes"};
+            .consequence = "permanently deletes"};
   for (const HeldData& one : data_on(master, volume->agent).value_or(std::vector<HeldData>())) {
     if (one.volume.id == volume->id())
-      (one.service.empty() ? loss.evident : loss.data).push_back(one.line());
+      (one.service.empty() ? loss.other_items : loss.data).push_back(one.line());
   }
   TRY(guard_loss("volumes destroy", flags, loss));
   const DiskCalls calls{master, volume->agent};
   TRY(calls.change("DESTROY_VOLUMES", {{"volumes", to_json(Resources(volume->resource))}}));
-  return calls.give_back(without_volume(volume->resource), volume->id(),
-                         "Destroyed the " + volume->title());
+  return calls.release_reservation(without_volume(volume->resource), volume->id(),
+                                   "Destroyed the " + volume->title());
 }
 
 }  // namespace
 
 std::vector<Command> volume_change_commands() {
-  const auto role = [](const char* standard) {
+  const auto role = [](const char* default_value) {
     return Flag{
-        .name = "role", .value = "ROLE", .help = "Role of the volume.", .standard = standard};
+        .name = "role", .value = "ROLE", .help = "Role of the volume.", .standard = default_value};
   };
-  const auto agent = [](const char* standard) {
+  const auto agent = [](const char* default_value) {
     return Flag{.name = "agent",
                 .value = "AGENT",
                 .help = "Id or hostname of the volume's agent.",
-                .standard = standard};
+                .standard = default_value};
   };
   const Flag size{.name = "size",
                   .value = std::string(kBytes),

@@ -29,7 +29,8 @@ struct ListedVolume {
   std::optional<std::int64_t> size_bytes;
   std::optional<std::int64_t> used_bytes;
   std::string path;
-  std::string why;  // The reason why the volume is missing, or empty if it is not missing.
+  std::string
+      missing_reason;  // The reason why the volume is missing, or empty if it is not missing.
 };
 
 struct VolumeName {
@@ -39,7 +40,7 @@ struct VolumeName {
   std::string agent;
   // For data in the state `unknown`, their path, and otherwise empty. The path keeps such data
   // apart from a known volume with the same role and id.
-  std::string stray;
+  std::string stray_path;
   friend auto operator<=>(const VolumeName&, const VolumeName&) = default;
 };
 using VolumeList = std::map<VolumeName, ListedVolume>;
@@ -89,7 +90,7 @@ Result<void> add_from_disk(const KnownAgent& agent, const Result<HttpResponse>& 
     if (volume.state.empty()) volume.state = "changing";
     if (state != "missing") volume.used_bytes = integer_in(entry, "used_bytes");
     volume.path = path;
-    volume.why = text_in(entry, "why");
+    volume.missing_reason = text_in(entry, "why");
   }
   return {};
 }
@@ -152,7 +153,7 @@ Result<std::string> list_volumes(MasterQuery& master, const Flags& flags) {
     }
     add_or_warn(agent, answers[i], list);
   }
-  if (agents->away > 0) complain("warning: " + agents->away_text());
+  if (agents->absent > 0) complain("warning: " + agents->absent_text());
   if (const auto role = flags.get("role")) {
     std::erase_if(list, [&](const auto& each) { return each.first.role != *role; });
   }
@@ -171,7 +172,7 @@ Result<void> check_name_on_disks(MasterQuery& master, const std::vector<KnownAge
     const std::string title = "volume " + name.id + " of the role " + name.role;
     if (volume.state == "missing") {
       return refuse(without_controls("the " + title + " already exists on " + name.hostname +
-                                     ", but is missing: " + volume.why));
+                                     ", but is missing: " + volume.missing_reason));
     }
     if (volume.state == "unknown" && name.agent != wanted.agent.id) {
       return refuse(without_controls(name.hostname + " has data of a " + title + " in " +

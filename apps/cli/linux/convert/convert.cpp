@@ -29,7 +29,7 @@ Result<void> check_convert_flags(const Flags& flags) {
 
 // Converts the file that the command line names, and returns the text for stdout: the services
 // file, or a confirmation if it was written to --out.
-Result<std::string> convert_as_told(const Flags& flags) {
+Result<std::string> convert_from_flags(const Flags& flags) {
   TRY(check_convert_flags(flags));
   const std::string& path = flags.argument();
   const auto text = read_named_file(path == "-" ? "/dev/stdin" : path);
@@ -38,17 +38,17 @@ Result<std::string> convert_as_told(const Flags& flags) {
   convert::ForeignFile file = foreign_file(path, *text, out.value_or("-"));
   file.namespace_name = flags.get("namespace").value_or("");
   file.private_network = !flags.has("no-private-network");
-  const auto made = convert::convert_file(file);
-  TRY(made);
-  for (const std::string& one : made->problems) complain("will not work: " + one);
-  for (const std::string& note : made->notes) complain(note);
-  if (!out) return made->text;
-  TRY(write_file(*out, made->text));
+  const auto conversion = convert::convert_file(file);
+  TRY(conversion);
+  for (const std::string& one : conversion->problems) complain("will not work: " + one);
+  for (const std::string& note : conversion->notes) complain(note);
+  if (!out) return conversion->text;
+  TRY(write_file(*out, conversion->text));
   return "Wrote " + *out + ".\n";
 }
 
 int run_convert(const Flags& flags) {
-  const auto text = convert_as_told(flags);
+  const auto text = convert_from_flags(flags);
   return text ? print_out(*text, Met) : bad_input(without_controls(text.error().message));
 }
 

@@ -34,20 +34,20 @@ constexpr std::size_t kComposeOutputBytesMax = 16U << 20U;
 constexpr rlim_t kComposeMemoryBytesMax = rlim_t{2} << 30U;
 constexpr std::size_t kComposeErrorBytesMax = 1000;
 
-// HeldInterruptions blocks SIGINT, SIGTERM and SIGHUP while it exists. The temporary copies of the
+// BlockedInterrupts blocks SIGINT, SIGTERM and SIGHUP while it exists. The temporary copies of the
 // Compose files can contain passwords, so Ctrl-C must not end the program before the copies are
 // removed.
-class HeldInterruptions {
+class BlockedInterrupts {
  public:
-  HeldInterruptions() {
+  BlockedInterrupts() {
     sigset_t held;
     sigemptyset(&held);
     for (const int signal : kSignals) sigaddset(&held, signal);
     pthread_sigmask(SIG_BLOCK, &held, &before_);
   }
-  HeldInterruptions(const HeldInterruptions&) = delete;
-  HeldInterruptions& operator=(const HeldInterruptions&) = delete;
-  ~HeldInterruptions() { pthread_sigmask(SIG_SETMASK, &before_, nullptr); }
+  BlockedInterrupts(const BlockedInterrupts&) = delete;
+  BlockedInterrupts& operator=(const BlockedInterrupts&) = delete;
+  ~BlockedInterrupts() { pthread_sigmask(SIG_SETMASK, &before_, nullptr); }
 
   static bool is_any_pending() {
     sigset_t pending;
@@ -79,7 +79,7 @@ Result<int> wait_for_compose(pid_t process, const std::vector<std::string>& outp
     std::string why;
     if (std::chrono::steady_clock::now() > deadline) why = "it did not finish within 60s";
     if (std::ranges::any_of(outputs, is_too_large)) why = "it wrote more than 16 MB";
-    if (HeldInterruptions::is_any_pending()) why = "it was interrupted";
+    if (BlockedInterrupts::is_any_pending()) why = "it was interrupted";
     if (why.empty()) continue;
     ::kill(-process, SIGKILL);
     waitpid(process, nullptr, 0);
@@ -145,7 +145,7 @@ std::vector<std::string> compose_command(const std::string& folder) {
 }  // namespace
 
 Result<std::optional<std::string>> merge_with_compose(const convert::MergeRequest& request) {
-  const HeldInterruptions held;
+  const BlockedInterrupts held;
   const auto temporary = TemporaryFolder::make();
   TRY(temporary);
   std::error_code ignored;

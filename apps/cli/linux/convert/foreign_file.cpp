@@ -19,9 +19,9 @@ namespace {
 
 constexpr std::size_t kNamedFileBytesMax = 16U << 20U;
 
-// FilesAround reads the files that a Compose or Marathon file refers to. It caches the content of
-// pipes, because a conversion can ask for a file several times but a pipe can be read only once.
-class FilesAround final : public FileReader {
+// ReferencedFiles reads the files that a Compose or Marathon file refers to. It caches the content
+// of pipes, because a conversion can ask for a file several times but a pipe can be read only once.
+class ReferencedFiles final : public FileReader {
  public:
   Result<std::string> read(const std::string& path) override {
     if (pipes_.contains(path)) return pipes_.at(path);
@@ -35,7 +35,7 @@ class FilesAround final : public FileReader {
   std::map<std::string, Result<std::string>> pipes_;
 };
 
-std::string folder_around(const std::string& path) {
+std::string containing_folder(const std::string& path) {
   std::error_code ignored;
   return std::filesystem::absolute(path, ignored).lexically_normal().parent_path();
 }
@@ -81,15 +81,15 @@ Result<std::string> read_named_file(const std::string& path) {
 
 convert::ForeignFile foreign_file(const std::string& path, std::string text,
                                   const std::string& result) {
-  static FilesAround files;
+  static ReferencedFiles files;
   convert::ForeignFile file{.name = path,
                             .text = std::move(text),
                             .files = files,
-                            .folder = folder_around(path),
-                            .result_folder = folder_around(result),
+                            .folder = containing_folder(path),
+                            .result_folder = containing_folder(result),
                             .content_of = content_on_disk,
                             .is_file = is_file_on_disk,
-                            .current_folder = folder_around("-"),
+                            .current_folder = containing_folder("-"),
                             .merge = merge_with_compose};
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string_view line = *entry;

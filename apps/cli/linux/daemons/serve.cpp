@@ -178,13 +178,14 @@ int serve(const Flags& flags, const std::string& what, Daemon::Options options) 
   // Tasks of other users must be able to pass through the agent's folders. Private files are given
   // stricter modes explicitly.
   umask(022);
-  if (const auto made = make_folder(options.work); !made) {
-    return bad_input("--work-dir: " + made.error().message);
+  if (const auto created = make_folder(options.work); !created) {
+    return bad_input("--work-dir: " + created.error().message);
   }
   if (const auto added = add_detected(flags, options); !added) {
     return refused_flag(flags, added.error());
   }
-  for (const IdleFlag& idle : idle_flags(flags, options.containerizers, options.isolation)) {
+  for (const IneffectiveFlag& idle :
+       ineffective_flags(flags, options.containerizers, options.isolation)) {
     EventLog(options.log_level)
         .write(LogLevel::Warning, "flag_without_effect",
                {{"flag", "--" + idle.flag}, {"why", "it needs " + idle.needs}});
@@ -236,7 +237,7 @@ int master(const Flags& flags) {
   auto options = options_of(flags, master_kind(), master_line());
   if (!options) return refused_flag(flags, options.error());
   options->standby = flags.has("standby");
-  leave_access_to_accounts(*options);
+  authorize_by_accounts(*options);
   if (const auto added = add_teams(flags, accounts::Server::Master, *options); !added)
     return refused_flag(flags, added.error());
   if (const auto fits = check_store_choice(flags, *options); !fits)
@@ -267,7 +268,7 @@ int agent(const Flags& flags) {
 }
 
 template <accounts::Server Server, int (*Run)(const Flags&)>
-int on_machine(const Flags& given) {
+int run_with_machine_flags(const Flags& given) {
   const auto flags = with_machine_flags(given, Server);
   return flags ? Run(*flags) : refused_flag(given, flags.error());
 }
@@ -277,11 +278,11 @@ int on_machine(const Flags& given) {
 Command local_command() { return {Purpose::Start, &local_line(), local}; }
 
 Command master_command() {
-  return {Purpose::Start, &master_line(), on_machine<accounts::Server::Master, master>};
+  return {Purpose::Start, &master_line(), run_with_machine_flags<accounts::Server::Master, master>};
 }
 
 Command agent_command() {
-  return {Purpose::Start, &agent_line(), on_machine<accounts::Server::Agent, agent>};
+  return {Purpose::Start, &agent_line(), run_with_machine_flags<accounts::Server::Agent, agent>};
 }
 
 }  // namespace meseta::cli

@@ -25,7 +25,8 @@ class Examination {
  public:
   explicit Examination(const ClusterReadings& cluster) : cluster_(cluster) {
     for (const DaemonReadings& one : cluster.daemons) {
-      if (one.silence.empty() && one.is_master && (leader_ == nullptr || one.leads)) leader_ = &one;
+      if (one.no_answer_reason.empty() && one.is_master && (leader_ == nullptr || one.is_leader))
+        leader_ = &one;
     }
   }
 
@@ -50,8 +51,8 @@ class Examination {
       for (const SeenCondition& seen : one.conditions.value_or(std::vector<SeenCondition>()))
         add_condition(seen);
     }
-    for (const SeenCondition& seen : cluster_.of_services) add_condition(seen);
-    for (const std::string& what : cluster_.unseen_services) skip(what);
+    for (const SeenCondition& seen : cluster_.service_conditions) add_condition(seen);
+    for (const std::string& what : cluster_.unread_services) skip(what);
     for (const auto& [space, what] : cluster_.problems)
       add("namespace", "namespace " + space, what, "See `meseta ps -n " + space + "`.");
     return std::move(diagnosis_);
@@ -100,14 +101,15 @@ class Examination {
     } else if (!one.state.empty()) {
       add(one.is_master ? "master" : "agent", one.name, one.state,
           std::string("Its log has the cause. ") +
-              (one.misses_leader ? "If the masters have new addresses, give it one with --master. "
-                                 : "") +
+              (one.awaits_reregistration
+                   ? "If the masters have new addresses, give it one with --master. "
+                   : "") +
               "If it is permanently lost, remove it.");
-    } else if (!one.silence.empty()) {
-      add("silent", one.name, "it does not answer: " + one.silence,
+    } else if (!one.no_answer_reason.empty()) {
+      add("silent", one.name, "it does not answer: " + one.no_answer_reason,
           "Check that it is running, and that this computer can reach it.");
     }
-    return one.silence.empty();
+    return one.no_answer_reason.empty();
   }
 
   void check_version(const DaemonReadings& one) {
@@ -122,15 +124,15 @@ class Examination {
   // Returns the lower and upper bound, in seconds, of how far the daemon's clock is ahead of this
   // machine's clock. The daemon reports only whole seconds, so one second is added to the upper
   // bound.
-  static std::optional<std::pair<double, double>> offset_of(const DaemonReadings& one) {
+  static std::optional<std::pair<double, double>> clock_offset_of(const DaemonReadings& one) {
     const auto time = one.metric("system/time_secs");
     if (!time) return std::nullopt;
     return std::pair(*time - one.answered_at, *time + 1 - one.asked_at);
   }
 
   void check_clock(const DaemonReadings& one) {
-    const auto own = offset_of(one);
-    const auto leaders = leader_ == nullptr ? std::nullopt : offset_of(*leader_);
+    const auto own = clock_offset_of(one);
+    const auto leaders = leader_ == nullptr ? std::nullopt : clock_offset_of(*leader_);
     if (!own || !leaders) return skip("the clocks of daemons that run older releases");
     const double ahead = own->first - leaders->second;
     const double behind = leaders->first - own->second;
@@ -216,14 +218,15 @@ class Examination {
   }
 
   void check_backup(const DaemonReadings& one) {
-    const auto made = one.metric("machine/backup_secs");
-    if (!made) return skip("backups, because these masters do not make automatic backups");
-    const double age = one.metric("system/time_secs").value_or(one.answered_at) - *made;
+    const auto backup_time = one.metric("machine/backup_secs");
+    if (!backup_time) return skip("backups, because these masters do not make automatic backups");
+    const double age = one.metric("system/time_secs").value_or(one.answered_at) - *backup_time;
     if (age <= kBackupAgeSecondsMax) return;
     if (one.metric("master/uptime_secs") < kFirstBackupSecondsMax)
       return skip("the backups of a master that has just started");
     add("backup", one.name,
-        *made == 0 ? "it has made no backup" : "its latest backup is " + readable_age(age) + " old",
+        *backup_time == 0 ? "it has made no backup"
+                          : "its latest backup is " + readable_age(age) + " old",
         "Look for upkeep_failed in its log.");
   }
 

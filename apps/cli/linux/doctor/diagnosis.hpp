@@ -24,12 +24,12 @@ struct SeenCondition {
 struct DaemonReadings {
   std::string name;  // The name to show for the daemon, such as `agent node-1`.
   bool is_master = false;
-  bool leads = false;
+  bool is_leader = false;
   // The problem that the leader reports for this daemon, or empty if there is none.
   std::string state;
   // The reason why the daemon did not answer, or empty if it answered. If this is set, the version,
   // metrics and conditions are not known.
-  std::string silence;
+  std::string no_answer_reason;
   std::string version;
   // The daemon's metrics, keyed by their names in /metrics/snapshot.
   std::map<std::string, double> metrics;
@@ -38,7 +38,7 @@ struct DaemonReadings {
   double asked_at = 0;
   double answered_at = 0;
   // True for an agent that is in the registry but has not reregistered with the current leader.
-  bool misses_leader = false;
+  bool awaits_reregistration = false;
   // The conditions that a master reports for itself and its agents, or nullopt if the master does
   // not report conditions.
   std::optional<std::vector<SeenCondition>> conditions = std::vector<SeenCondition>();
@@ -52,10 +52,10 @@ struct ClusterReadings {
   std::vector<DaemonReadings> daemons;
   // The names of the master machines whose etcd is not a voting member.
   std::vector<std::string> down_members;
-  std::vector<SeenCondition> of_services;
+  std::vector<SeenCondition> service_conditions;
   // Each entry describes a group of services whose conditions could not be read, and gives the
   // reason.
-  std::set<std::string> unseen_services;
+  std::set<std::string> unread_services;
   // The problems of each namespace that has any, keyed by the namespace's name.
   std::map<std::string, std::string> problems;
 };

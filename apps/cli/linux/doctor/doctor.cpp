@@ -21,7 +21,7 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::size_t kDoctorThreads = 32;
-constexpr Duration kDoctorPatience = seconds(5);
+constexpr Duration kDoctorTimeout = seconds(5);
 
 double seconds_now() {
   return std::chrono::duration<double>(std::chrono::system_clock::now().time_since_epoch()).count();
@@ -58,7 +58,7 @@ class ClusterSurvey {
  public:
   explicit ClusterSurvey(MasterQuery& master) : master_(master) {}
 
-  Result<ClusterReadings> take() && {
+  Result<ClusterReadings> collect() && {
     TRY(list_masters());
     if (cluster_.why_no_leader.empty()) {
       list_machines();
@@ -71,9 +71,9 @@ class ClusterSurvey {
       thread = std::jthread([&] {
         for (std::size_t i = next++; i < addresses_.size(); i = next++) {
           DaemonReadings& daemon = cluster_.daemons[i];
-          if (!daemon.silence.empty()) continue;
-          if (const auto read = ask(addresses_[i], daemon); !read)
-            daemon.silence = read.error().message;
+          if (!daemon.no_answer_reason.empty()) continue;
+          if (const auto read = query_daemon(addresses_[i], daemon); !read)
+            daemon.no_answer_reason = read.error().message;
         }
       });
     }
@@ -97,7 +97,7 @@ class ClusterSurvey {
       if (state.empty() && !is_set(one, "can_write")) state = "it cannot write the registry";
       add(address, {.name = "master " + address,
                     .is_master = true,
-                    .leads = text_in(one, "role") == "leader",
+                    .is_leader = text_in(one, "role") == "leader",
                     .state = state});
     }
     return {};
@@ -133,7 +133,7 @@ class ClusterSurvey {
       DaemonReadings agent{.name = "agent " + text_in(one, "hostname")};
       if (json_at(one, "degraded")) agent.state = "it is degraded: " + text_in(one, "degraded");
       agent.is_degraded = json_at(one, "degraded") && is_set(one, "connected");
-      if (!is_set(one, "connected")) agent.silence = agent.state = "it is disconnected";
+      if (!is_set(one, "connected")) agent.no_answer_reason = agent.state = "it is disconnected";
       add(address, std::move(agent));
     }
     for (const auto& [list, state] : {std::pair{"unreachable_slaves", "it is unreachable"},
@@ -142,8 +142,8 @@ class ClusterSurvey {
         const std::string name = text_in(one, json_at(one, "hostname") ? "hostname" : "id");
         add("", {.name = "agent " + name,
                  .state = state,
-                 .silence = state,
-                 .misses_leader = list == std::string_view("recovered_slaves")});
+                 .no_answer_reason = state,
+                 .awaits_reregistration = list == std::string_view("recovered_slaves")});
       }
     }
     return {};
@@ -162,12 +162,12 @@ class ClusterSurvey {
       if (!problems.empty()) cluster_.problems[name] = problems;
       for (const Json service : list_in(space, "services")) {
         if (!has_list(service, "conditions"))
-          cluster_.unseen_services.insert(
+          cluster_.unread_services.insert(
               "most service conditions, because the leader runs an older release");
         const services::ServiceStatus status = status_from(service);
         const auto* const suspect = find_condition(status, services::ConditionKind::Suspect);
         for (const services::ConditionStatus& one : status.conditions) {
-          cluster_.of_services.push_back(
+          cluster_.service_conditions.push_back(
               {"service " + name + "/" + status.name, one,
                &one == suspect ? "Repair that agent. The service retries it automatically."
                                : "See `meseta ps " + status.name + " -n " + name + "`."});
@@ -188,18 +188,19 @@ class ClusterSurvey {
               services::kFailoverTimeout / seconds(1) ||
           !text_in(one, "webui_url").empty())
         continue;
-      cluster_.unseen_services.insert(
+      cluster_.unread_services.insert(
           "services in state folders, such as those of the framework '" + text_in(one, "name") +
           "'; run `meseta ps` in their folder");
       return;
     }
   }
 
-  [[nodiscard]] Result<void> ask(const std::string& address, DaemonReadings& daemon) const {
+  [[nodiscard]] Result<void> query_daemon(const std::string& address,
+                                          DaemonReadings& daemon) const {
     Caller caller = master_.finder()->options().caller;
     if (!daemon.is_master)
       TRY(master_.agent_at(address).map([&](const HttpClient& agent) { caller = agent.caller(); }));
-    const auto client = HttpClient::create(address, caller, {.answer = kDoctorPatience});
+    const auto client = HttpClient::create(address, caller, {.answer = kDoctorTimeout});
     TRY(client);
     simdjson::dom::parser parser;
     const auto version = page_at(*client, "/version", parser);
@@ -282,7 +283,7 @@ std::string diagnosis_text(const Diagnosis& diagnosis, const ClusterReadings& cl
 }
 
 Result<int> doctor(MasterQuery& master, const Flags& flags) {
-  const auto cluster = ClusterSurvey(master).take();
+  const auto cluster = ClusterSurvey(master).collect();
   TRY(cluster);
   Diagnosis diagnosis = diagnose(*cluster);
   add_volume_findings(master, *cluster, diagnosis);

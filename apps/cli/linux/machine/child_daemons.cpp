@@ -27,23 +27,23 @@ class ChildDaemons final : public MachineDaemons {
  public:
   explicit ChildDaemons(accounts::MachineFolder folder) : folder_(std::move(folder)) {}
 
-  Result<void> start(Part part) override {
+  Result<void> start(DaemonKind part) override {
     if (children_.contains(part) && check(part)) return {};
-    const auto pid = start_program(command_of_part(part, folder_), log_of(part));
+    const auto pid = start_program(command_of_daemon(part, folder_), log_of(part));
     TRY(pid);
     children_[part] = {.pid = *pid};
     return {};
   }
 
-  Result<void> check(Part part) override {
+  Result<void> check(DaemonKind part) override {
     const auto found = children_.find(part);
     if (found == children_.end() || !found->second.has_ended()) return {};
-    return refuse("the " + part_name(part) +
-                  " exited: " + last_line_of(folder_.read(part_name(part) + ".log").value_or("")));
+    return refuse("the " + daemon_name(part) + " exited: " +
+                  last_line_of(folder_.read(daemon_name(part) + ".log").value_or("")));
   }
 
-  [[nodiscard]] std::string log_of(Part part) const override {
-    return folder_.file(part_name(part) + ".log");
+  [[nodiscard]] std::string log_of(DaemonKind part) const override {
+    return folder_.file(daemon_name(part) + ".log");
   }
 
   // Stops the daemons in the reverse of their start order. The master needs etcd while it shuts
@@ -65,7 +65,7 @@ class ChildDaemons final : public MachineDaemons {
     for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&signals, signal);
     sigprocmask(SIG_BLOCK, &signals, nullptr);
     while (!children_.empty() && sigtimedwait(&signals, nullptr, &kRestartPause) < 0) {
-      for (const Part part : kParts) look_after(part);
+      for (const DaemonKind part : kDaemonKinds) maintain_daemon(part);
     }
     stop();
   }
@@ -83,7 +83,7 @@ class ChildDaemons final : public MachineDaemons {
 
   // Rotates the daemon's log if it is too large, and restarts the daemon if it has failed. A daemon
   // that exited with status 0 was stopped or removed on purpose, so it is not restarted.
-  void look_after(Part part) {
+  void maintain_daemon(DaemonKind part) {
     const std::string log = log_of(part);
     std::error_code error;
     if (std::filesystem::file_size(log, error) > kChildLogBytesMax && !error) {
@@ -102,23 +102,23 @@ class ChildDaemons final : public MachineDaemons {
   }
 
   const accounts::MachineFolder folder_;
-  std::map<Part, Child> children_;
+  std::map<DaemonKind, Child> children_;
 };
 
 }  // namespace
 
-std::string part_name(Part part) {
-  return part == Part::Etcd ? "etcd" : part == Part::Master ? "master" : "agent";
+std::string daemon_name(DaemonKind part) {
+  return part == DaemonKind::Etcd ? "etcd" : part == DaemonKind::Master ? "master" : "agent";
 }
 
-std::vector<std::string> command_of_part(Part part, const accounts::MachineFolder& folder) {
-  if (part == Part::Etcd) {
+std::vector<std::string> command_of_daemon(DaemonKind part, const accounts::MachineFolder& folder) {
+  if (part == DaemonKind::Etcd) {
     // Set NO_PROXY, or etcd would connect to the other members through a proxy that is meant for
     // internet access.
     return {"/usr/bin/env", "NO_PROXY=*", installed_program("etcd"), "--config-file",
             folder.file("master/etcd.yaml")};
   }
-  const std::string name = part_name(part);
+  const std::string name = daemon_name(part);
   return {own_program(), name, "--config", folder.file(name + "/" + name + ".yaml")};
 }
 

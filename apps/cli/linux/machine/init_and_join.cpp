@@ -41,14 +41,15 @@ class MachineSetUp {
     TRY(lock);
     daemons_ = record_.has_units ? unit_daemons(folder_) : child_daemons(folder_);
     const bool runs_elsewhere = *lock == nullptr;
-    if (runs_elsewhere && (!record_.complete || flags_.has("recover") || moves() || has_master()))
+    if (runs_elsewhere &&
+        (!record_.complete || flags_.has("recover") || changes_ip() || has_master_flag()))
       return refuse("another `meseta init` or `join` is running in " + folder_.path() +
                     "; stop it first");
     if (!runs_elsewhere && !record_.has_units) {
       TRY(check_free_ports(record_));
       TRY(write_file(folder_.file("pid"), std::to_string(getpid()) + "\n"));
     }
-    const auto text = record_.complete ? go_on(runs_elsewhere) : complete();
+    const auto text = record_.complete ? resume(runs_elsewhere) : complete();
     if (text) static_cast<void>(print_out(*text, Met));
     if (text && !runs_elsewhere) daemons_->supervise();
     if (!record_.has_units) daemons_->stop();
@@ -59,16 +60,16 @@ class MachineSetUp {
  private:
   [[nodiscard]] MachineStart steps() { return {flags_, folder_, record_, *daemons_}; }
 
-  [[nodiscard]] bool moves() const {
+  [[nodiscard]] bool changes_ip() const {
     return flags_.get("ip").value_or(record_.machine.ip) != record_.machine.ip;
   }
 
-  [[nodiscard]] bool has_master() const {
+  [[nodiscard]] bool has_master_flag() const {
     return flags_.argument().empty() && flags_.has("master");
   }
 
   [[nodiscard]] Result<void> read_token() {
-    if (has_master() && !is_address(flags_.get("master").value_or("")))
+    if (has_master_flag() && !is_address(flags_.get("master").value_or("")))
       return invalid_value("--master", flags_.get("master").value_or(""), "HOST:PORT");
     if (flags_.argument().empty()) return {};
     const auto token = token_in(flags_);
@@ -88,7 +89,7 @@ class MachineSetUp {
     if (token_) {
       auto contact = contact_cluster(*token_);
       TRY(contact);
-      invited_ = Invited{*token_, *std::move(contact)};
+      invited_ = JoinTarget{*token_, *std::move(contact)};
     }
     auto planned = plan_machine(flags_, invited_);
     TRY(planned);
@@ -114,9 +115,9 @@ class MachineSetUp {
     record_ = *std::move(stored);
     const auto own = folder_.read("ca.pem").and_then(accounts::fingerprint_of);
     const bool is_other = token_ && (own ? *own != token_->fingerprint : record_.is_first);
-    const bool misfits =
+    const bool is_wrong_command =
         record_.complete ? is_init_ && !record_.is_master : is_init_ != record_.is_first;
-    if (is_other || misfits) {
+    if (is_other || is_wrong_command) {
       return refuse(folder_.path() + " already belongs to " + (is_other ? "another" : "a") +
                     " cluster; run `meseta leave` first");
     }
@@ -128,7 +129,7 @@ class MachineSetUp {
       return refuse("--recover is for a master with an etcd of its own");
     if (!record_.has_units && !flags_.has("foreground") && !is_locked(folder_.file("lock")))
       return refuse(folder_.path() + " was set up with --foreground; add that flag");
-    if (is_copy_of_master(folder_, record_)) return refuse(copy_refusal(record_));
+    if (is_clone_of_master(folder_, record_)) return refuse(clone_error(record_));
     TRY(check_same_machine(flags_, folder_, record_));
     if (own || record_.is_first) return {};
     if (!token_) return refuse("missing TOKEN, as the join was interrupted");
@@ -141,7 +142,7 @@ class MachineSetUp {
     TRY(folder_.save(record_));
     TRY(make_machine_folders(folder_, record_));
     if (invited_) TRY(folder_.write("ca.pem", invited_->contact.authority, true));
-    TRY(is_init_ ? steps().found_cluster(range_)
+    TRY(is_init_ ? steps().create_cluster(range_)
                  : steps().join_cluster(token_ ? token_->secret : "", range_));
     std::string text = machine_report(folder_, record_) + overlap_report(range_, record_);
     if (is_init_) {
@@ -195,7 +196,7 @@ class MachineSetUp {
     return folder_.add_master(record_, address);
   }
 
-  [[nodiscard]] Result<std::string> go_on(bool runs_elsewhere) {
+  [[nodiscard]] Result<std::string> resume(bool runs_elsewhere) {
     std::string text;
     // Replace CA certificates that are not valid at the current time. They may have been created
     // with a wrong clock that has since been corrected.
@@ -206,10 +207,10 @@ class MachineSetUp {
     }
     if (record_.is_master && runs_elsewhere)
       TRY(folder_.renew_master(record_, accounts::unix_now()));
-    if (has_master()) TRY(use_master(flags_.get("master").value_or("")));
-    const bool has_moved = moves() && record_.is_master;
-    if (moves()) {
-      TRY(steps().move());
+    if (has_master_flag()) TRY(use_master(flags_.get("master").value_or("")));
+    const bool has_moved = changes_ip() && record_.is_master;
+    if (changes_ip()) {
+      TRY(steps().change_address());
       if (record_.is_master) add_master_to_logins(folder_, record_);
     }
     if (flags_.has("recover")) {
@@ -222,7 +223,7 @@ class MachineSetUp {
       TRY(steps().start_again());
     }
     if (has_moved) text += moved_master_report(folder_, record_);
-    auto login = steps().await_work().and_then(
+    auto login = steps().await_ready().and_then(
         [&] { return is_init_ ? log_admin_in(folder_, record_) : Result<std::string>(); });
     if (login) return text + machine_report(folder_, record_) + *login;
     if (record_.has_units || runs_elsewhere) return login;
@@ -236,7 +237,7 @@ class MachineSetUp {
   const accounts::MachineFolder folder_;
   const bool is_init_;
   std::optional<accounts::Token> token_;
-  std::optional<Invited> invited_;
+  std::optional<JoinTarget> invited_;
   accounts::MachineRecord record_;
   // The address range of the private network, used during the first setup. It is empty if the range
   // is unknown.

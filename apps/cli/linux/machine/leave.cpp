@@ -56,41 +56,48 @@ Result<void> remove_own_member(const accounts::MachineFolder& folder,
 
 // The position of this machine in its cluster. A copy is a machine whose files were cloned from
 // another machine, so that both claim the same identity.
-enum class Standing : std::uint8_t { OneOfSeveral, LastMaster, OnlyMachine, Copy, MaybeCopy };
+enum class ClusterPosition : std::uint8_t {
+  OneOfSeveral,
+  LastMaster,
+  OnlyMachine,
+  Copy,
+  MaybeCopy
+};
 
-Standing standing_of(const accounts::MachineFolder& folder, const accounts::MachineRecord& record) {
+ClusterPosition position_of(const accounts::MachineFolder& folder,
+                            const accounts::MachineRecord& record) {
   // For a master, only its address decides whether it is a copy, even if its agent is marked as a
   // copy.
-  if (record.is_master ? is_copy_of_master(folder, record) : accounts::is_marked_as_copy(folder))
-    return Standing::Copy;
+  if (record.is_master ? is_clone_of_master(folder, record) : accounts::is_marked_as_copy(folder))
+    return ClusterPosition::Copy;
   const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
   if (!known || known->find(accounts::machine_principal(record.name)) == nullptr ||
       known->masters().size() != 1) {
     const bool is_elsewhere = record.is_master ? !is_own_ip(record.machine.ip)
                                                : accounts::has_lost_address(folder, record);
-    return is_elsewhere ? Standing::MaybeCopy : Standing::OneOfSeveral;
+    return is_elsewhere ? ClusterPosition::MaybeCopy : ClusterPosition::OneOfSeveral;
   }
   const bool has_agents = std::ranges::any_of(known->all, [](const auto& entry) {
     return entry.second->rights.role == accounts::Role::Agent;
   });
-  return has_agents ? Standing::LastMaster : Standing::OnlyMachine;
+  return has_agents ? ClusterPosition::LastMaster : ClusterPosition::OnlyMachine;
 }
 
 // Tells the leader that this machine leaves. Returns true if this is the only machine, so that the
 // cluster ends. Sets `standing` to MaybeCopy if the leader considers this machine a copy.
-Result<bool> tell_cluster(const accounts::MachineFolder& folder,
-                          const accounts::MachineRecord& record, Standing& standing) {
-  if (standing == Standing::Copy || standing == Standing::MaybeCopy) return false;
-  if (standing == Standing::OnlyMachine) return true;
-  if (standing == Standing::LastMaster) return refuse(kLastMasterText);
+Result<bool> notify_leader(const accounts::MachineFolder& folder,
+                           const accounts::MachineRecord& record, ClusterPosition& standing) {
+  if (standing == ClusterPosition::Copy || standing == ClusterPosition::MaybeCopy) return false;
+  if (standing == ClusterPosition::OnlyMachine) return true;
+  if (standing == ClusterPosition::LastMaster) return refuse(kLastMasterText);
   if (!folder.has("credential.json") || !folder.has("ca.pem")) return false;
   auto master = masters_as_machine(folder, record);
   TRY(master);
   const auto claim = accounts::machine_claim(folder, nullptr);
   TRY(claim);
   const auto left = master->call("/machines/leave", *claim);
-  if (std::cmp_equal(master->status(), kCopyStatus)) standing = Standing::MaybeCopy;
-  if (left || standing == Standing::MaybeCopy) return false;
+  if (std::cmp_equal(master->status(), kCopyStatus)) standing = ClusterPosition::MaybeCopy;
+  if (left || standing == ClusterPosition::MaybeCopy) return false;
   if (master->status() != 401) return refuse(left.error().message);
   // Status 401 means that the machine's account was already removed, but its etcd member may
   // remain.
@@ -122,18 +129,19 @@ Result<std::string> leave_cluster(const Flags& flags) {
                   " does not belong to a cluster; specify the right folder with --dir");
   const auto record = folder->record();
   TRY(record);
-  Standing standing = standing_of(*folder, *record);
-  if (standing == Standing::LastMaster && !flags.has("force"))
+  ClusterPosition standing = position_of(*folder, *record);
+  if (standing == ClusterPosition::LastMaster && !flags.has("force"))
     return refuse(std::string(kLastMasterText) + kForceAdvice);
-  if (standing == Standing::MaybeCopy && record->is_master && !flags.has("force")) {
+  if (standing == ClusterPosition::MaybeCopy && record->is_master && !flags.has("force")) {
     return refuse(record->machine.ip +
                   " is not an address of this machine, so the machine may be a copy of " +
                   record->name + "; if it is the original, first run `meseta join --ip ADDRESS`" +
                   kForceAdvice);
   }
-  const bool is_last = standing == Standing::LastMaster || standing == Standing::OnlyMachine;
+  const bool is_last =
+      standing == ClusterPosition::LastMaster || standing == ClusterPosition::OnlyMachine;
   TRY(guard_loss("leave", flags, loss_of_leaving(*folder, *record, flags, is_last)));
-  const auto ends = tell_cluster(*folder, *record, standing);
+  const auto ends = notify_leader(*folder, *record, standing);
   if (!ends && !flags.has("force")) return refuse(ends.error().message + kForceAdvice);
   // `sudo meseta init` also logged in the user who ran sudo, so log that user out.
   if (const char* const user = std::getenv("SUDO_USER"); user != nullptr && ends.value_or(false)) {
@@ -145,7 +153,7 @@ Result<std::string> leave_cluster(const Flags& flags) {
   const bool works_elsewhere = has_own_work_folder(*folder);
   if ((works_elsewhere || folder->has("agent/work")) && folder->has("agent/agent.yaml") &&
       folder->has("agent/agent.pem")) {
-    std::vector<std::string> words = command_of_part(Part::Agent, *folder);
+    std::vector<std::string> words = command_of_daemon(DaemonKind::Agent, *folder);
     words.emplace_back("--recover=cleanup");
     if (const auto ended = run_program({words}); !ended)
       return refuse("cannot end the tasks: " + ended.error().message);
@@ -158,13 +166,14 @@ Result<std::string> leave_cluster(const Flags& flags) {
   // machine may be a copy. A master that has left normally must not keep the keys of a running
   // cluster.
   const std::string registry = remove_machine_files(
-      *folder, {.master = (ends.value_or(true) || standing == Standing::MaybeCopy) && !deletes});
+      *folder,
+      {.master = (ends.value_or(true) || standing == ClusterPosition::MaybeCopy) && !deletes});
   std::string text =
       record->name + (ends.value_or(false) ? " has left, and the cluster no longer exists.\n"
                                            : " has left the cluster.\n");
-  if (standing == Standing::Copy)
+  if (standing == ClusterPosition::Copy)
     text = "This copy of " + record->name + " has left. The other machine stays in the cluster.\n";
-  if (standing == Standing::MaybeCopy) {
+  if (standing == ClusterPosition::MaybeCopy) {
     text = "This machine has left, but the cluster keeps " + record->name +
            ", as this one may be a copy of it. If it is not, run `meseta machine remove " +
            record->name + "`.\n";

@@ -12,13 +12,13 @@
 
 namespace meseta::cli {
 
-enum class Part : std::uint8_t { Etcd, Master, Agent };
+enum class DaemonKind : std::uint8_t { Etcd, Master, Agent };
 // The daemons in the order in which they start.
-inline constexpr std::array kParts{Part::Etcd, Part::Master, Part::Agent};
+inline constexpr std::array kDaemonKinds{DaemonKind::Etcd, DaemonKind::Master, DaemonKind::Agent};
 
-[[nodiscard]] std::string part_name(Part part);
-[[nodiscard]] std::vector<std::string> command_of_part(Part part,
-                                                       const accounts::MachineFolder& folder);
+[[nodiscard]] std::string daemon_name(DaemonKind part);
+[[nodiscard]] std::vector<std::string> command_of_daemon(DaemonKind part,
+                                                         const accounts::MachineFolder& folder);
 
 class MachineDaemons {
  public:
@@ -28,12 +28,12 @@ class MachineDaemons {
   virtual ~MachineDaemons() = default;
 
   // Starts the daemon, unless it is already running.
-  [[nodiscard]] virtual Result<void> start(Part part) = 0;
+  [[nodiscard]] virtual Result<void> start(DaemonKind part) = 0;
   // Returns an error with the last line of the daemon's log if the daemon was started and has
   // exited.
-  [[nodiscard]] virtual Result<void> check(Part part) = 0;
+  [[nodiscard]] virtual Result<void> check(DaemonKind part) = 0;
   // Returns where to find the daemon's log, as a file path or a command.
-  [[nodiscard]] virtual std::string log_of(Part part) const = 0;
+  [[nodiscard]] virtual std::string log_of(DaemonKind part) const = 0;
   // Stops all daemons and waits until they have exited. They will also not start when the machine
   // boots.
   virtual void stop() = 0;

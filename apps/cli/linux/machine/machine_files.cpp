@@ -42,9 +42,9 @@ Result<void> write_once(const MachineFolder& folder, const std::string& name,
 Result<void> make_authority(const MachineFolder& folder, const std::string& purpose,
                             const std::string& certificate, const std::string& key) {
   if (folder.has(certificate)) return {};
-  const auto made = accounts::Authority::make(purpose);
-  TRY(folder.write(key, made.key));
-  return folder.write(certificate, made.certificate, true);
+  const auto authority = accounts::Authority::make(purpose);
+  TRY(folder.write(key, authority.key));
+  return folder.write(certificate, authority.certificate, true);
 }
 
 Result<std::string> given_store_url(const Flags& flags) {
@@ -57,7 +57,7 @@ Result<std::string> given_store_url(const Flags& flags) {
   return text;
 }
 
-Result<void> keep_given_store(const Flags& flags, const MachineFolder& folder) {
+Result<void> save_given_store(const Flags& flags, const MachineFolder& folder) {
   if (folder.has("master/given-store.url")) return {};
   const auto url = given_store_url(flags);
   TRY(url);
@@ -124,7 +124,7 @@ Result<void> make_machine_folders(const MachineFolder& folder, const MachineReco
 
 Result<void> make_cluster_keys(const Flags& flags, const MachineFolder& folder,
                                const MachineRecord& record) {
-  if (record.store == accounts::StoreKind::External) TRY(keep_given_store(flags, folder));
+  if (record.store == accounts::StoreKind::External) TRY(save_given_store(flags, folder));
   TRY(make_authority(folder, "cluster", "ca.pem", "master/ca.key"));
   if (record.has_etcd())
     TRY(make_authority(folder, "store", "master/store-ca.pem", "master/store-ca.key"));
@@ -156,10 +156,10 @@ Result<std::string> repair_authorities(const MachineFolder& folder,
     if (!secret ||
         accounts::is_valid_at(folder.read(certificate).value_or(""), accounts::unix_now()))
       continue;
-    const auto made = accounts::Authority::with_key(purpose, *secret);
-    TRY(made);
+    const auto authority = accounts::Authority::with_key(purpose, *secret);
+    TRY(authority);
     before();
-    TRY(folder.write(certificate, made->certificate, true));
+    TRY(folder.write(certificate, authority->certificate, true));
     text += folder.file(certificate) +
             " was not valid at the current time, and has been replaced. Copy it to the other "
             "machines that have it.\n";

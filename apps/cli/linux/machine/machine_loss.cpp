@@ -13,7 +13,7 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr Duration kLeavingPatience = seconds(5);
+constexpr Duration kLeavingTimeout = seconds(5);
 
 std::set<std::filesystem::path> entries_of_folder(const std::filesystem::path& folder) {
   std::set<std::filesystem::path> entries;
@@ -32,7 +32,7 @@ std::vector<HeldData> data_of_machine(const accounts::MachineFolder& folder,
   const auto master = masters_as_authority(folder, record);
   if (!master) return {};
   auto all =
-      data_of_namespaces(master->hurried(kLeavingPatience)).value_or(std::vector<HeldData>());
+      data_of_namespaces(master->with_timeout(kLeavingTimeout)).value_or(std::vector<HeldData>());
   std::erase_if(all, [&](const HeldData& one) { return one.volume.hostname != record.name; });
   return all;
 }
@@ -44,7 +44,7 @@ Loss loss_of_leaving(const accounts::MachineFolder& folder, const accounts::Mach
   const bool deletes = flags.has("delete-data");
   Loss loss{.action = "Take " + record.name + " out of the cluster" +
                       (deletes ? ", and delete its data" : ""),
-            .fate = deletes ? "permanently deletes" : "takes out of the cluster"};
+            .consequence = deletes ? "permanently deletes" : "takes out of the cluster"};
   std::vector<HeldData> known = data_of_machine(folder, record);
   for (const auto& role : entries_of_folder(folder.file("agent/work/volumes/roles"))) {
     for (const auto& volume : entries_of_folder(role)) {
@@ -57,16 +57,16 @@ Loss loss_of_leaving(const accounts::MachineFolder& folder, const accounts::Mach
   for (const HeldData& one : known)
     loss.data.push_back(one.line() + (deletes ? ", which only becomes unavailable" : ""));
   if (has_own_work_folder(folder) && !record.is_master)
-    loss.evident.emplace_back("the use of any volumes in the work_dir that you configured");
+    loss.other_items.emplace_back("the use of any volumes in the work_dir that you configured");
   if (!is_last_master) {
     loss.alternative = advice_to_move_data(record.name);
-    if (!deletes) loss.way_back = data_recovery_advice(true);
+    if (!deletes) loss.recovery_advice = data_recovery_advice(true);
   } else if (deletes) {
     loss.data.emplace_back("the cluster's registry, its backups, and the secrets key");
     loss.alternative = "Without --delete-data, these files stay in " + folder.path() + ".";
     if (!flags.has("force")) loss.missing_flag = "--force";
   } else {
-    loss.evident.emplace_back("the cluster's last master");
+    loss.other_items.emplace_back("the cluster's last master");
   }
   return loss;
 }

@@ -45,7 +45,7 @@ int try_to_listen(const std::string& ip, int port) {
   return bound ? 0 : errno;
 }
 
-Result<std::string> planned_ip(const Flags& flags, const std::optional<Invited>& invited,
+Result<std::string> planned_ip(const Flags& flags, const std::optional<JoinTarget>& invited,
                                bool is_master) {
   const auto given = flags.get("ip");
   // Without --ip, use the local address of the route to the master. The first machine has no
@@ -64,7 +64,7 @@ Result<std::string> planned_ip(const Flags& flags, const std::optional<Invited>&
   return *given;
 }
 
-accounts::StoreKind planned_store(const Flags& flags, const std::optional<Invited>& invited) {
+accounts::StoreKind planned_store(const Flags& flags, const std::optional<JoinTarget>& invited) {
   if (invited) return invited->contact.store;
   if (flags.has("store")) return accounts::StoreKind::External;
   const bool has_client =
@@ -128,7 +128,7 @@ Result<accounts::MachineFolder> machine_folder_in(const Flags& flags) {
 }
 
 Result<accounts::MachineRecord> plan_machine(const Flags& flags,
-                                             const std::optional<Invited>& invited) {
+                                             const std::optional<JoinTarget>& invited) {
   accounts::MachineRecord record{
       .name = flags.get("hostname").value_or(machine_hostname()),
       .is_master = !invited || invited->token.kind == accounts::Token::Kind::Master,

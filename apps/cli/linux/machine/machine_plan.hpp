@@ -15,15 +15,15 @@ namespace meseta::cli {
 [[nodiscard]] Result<accounts::MachineFolder> machine_folder_in(const Flags& flags);
 
 // The cluster that a machine joins: the join token, and what a master of that cluster has reported.
-struct Invited {
+struct JoinTarget {
   accounts::Token token;
   FirstContact contact;
 };
 
 // Returns the record for a new machine. If `invited` is nullopt, the machine is the first machine
 // of a new cluster.
-[[nodiscard]] Result<accounts::MachineRecord> plan_machine(const Flags& flags,
-                                                           const std::optional<Invited>& invited);
+[[nodiscard]] Result<accounts::MachineRecord> plan_machine(
+    const Flags& flags, const std::optional<JoinTarget>& invited);
 // Fails if the flags conflict with the settings with which the machine in `folder` was set up.
 [[nodiscard]] Result<void> check_same_machine(const Flags& flags,
                                               const accounts::MachineFolder& folder,

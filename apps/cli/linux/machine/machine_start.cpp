@@ -34,7 +34,7 @@ namespace {
 constexpr Duration kStepTimeout = seconds(60);
 // How long to ignore the marker files that say that this machine is a copy or was removed. A newly
 // started agent needs a moment to correct the markers that the previous agent left.
-constexpr Duration kMarkPatience = seconds(3);
+constexpr Duration kMarkerGracePeriod = seconds(3);
 constexpr std::chrono::milliseconds kStepPause(50);
 // The marker file for an address change. While it exists, the cluster may not yet know the address
 // in this master's record.
@@ -100,49 +100,50 @@ Result<MasterQuery> masters_as_machine(const accounts::MachineFolder& folder,
   });
 }
 
-bool is_copy_of_master(const accounts::MachineFolder& folder,
-                       const accounts::MachineRecord& record) {
+bool is_clone_of_master(const accounts::MachineFolder& folder,
+                        const accounts::MachineRecord& record) {
   return record.is_master && !is_own_ip(record.machine.ip) &&
          check_page(folder, record.machine.master_address(), "/health");
 }
 
-std::string copy_refusal(const accounts::MachineRecord& record) {
+std::string clone_error(const accounts::MachineRecord& record) {
   return "this machine is treated as a copy of " + record.name +
          ", because another machine answered " + "under that name; " + accounts::kAdviceToCopy;
 }
 
-Result<void> MachineStart::await(Part part, const std::function<Result<void>()>& works) const {
+Result<void> MachineStart::await(DaemonKind part,
+                                 const std::function<Result<void>()>& works) const {
   for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kStepPause)) {
     const Result<void> state = works();
     if (state) return {};
-    if (part == Part::Agent && accounts::is_marked_as_copy(folder) &&
-        watch.elapsed() > kMarkPatience)
-      return refuse(copy_refusal(record));
-    if (part == Part::Agent && accounts::is_marked_as_removed(folder) &&
-        watch.elapsed() > kMarkPatience)
+    if (part == DaemonKind::Agent && accounts::is_marked_as_copy(folder) &&
+        watch.elapsed() > kMarkerGracePeriod)
+      return refuse(clone_error(record));
+    if (part == DaemonKind::Agent && accounts::is_marked_as_removed(folder) &&
+        watch.elapsed() > kMarkerGracePeriod)
       return refuse(
           "this machine was removed from its cluster; run `meseta leave`, and join again");
     if (const auto runs = daemons.check(part); !runs) {
-      const bool may_be_removed = part == Part::Etcd && record.complete;
+      const bool may_be_removed = part == DaemonKind::Etcd && record.complete;
       return refuse(
           runs.error().message +
           (may_be_removed ? "; if this master was removed, run `meseta leave --force`" : ""));
     }
     if (watch.elapsed() < kStepTimeout) continue;
-    return refuse("the " + part_name(part) +
+    return refuse("the " + daemon_name(part) +
                   " is still not working after 60 s: " + state.error().message +
                   (record.complete || record.has_units ? "; see " + daemons.log_of(part) : ""));
   }
 }
 
-Result<void> MachineStart::await_page(Part part, const std::string& path) const {
+Result<void> MachineStart::await_page(DaemonKind part, const std::string& path) const {
   const std::string ip = listening_ip(record) == "0.0.0.0" ? "127.0.0.1" : record.machine.ip;
-  const int port = record.machine.port + (part == Part::Agent ? 1 : 0);
+  const int port = record.machine.port + (part == DaemonKind::Agent ? 1 : 0);
   return await(part, [&] { return check_page(folder, ip + ":" + std::to_string(port), path); });
 }
 
 Result<void> MachineStart::await_etcd() const {
-  return await(Part::Etcd, [&]() -> Result<void> {
+  return await(DaemonKind::Etcd, [&]() -> Result<void> {
     const auto etcd = accounts::EtcdMember::of(folder, record);
     TRY(etcd);
     const auto status = etcd->status();
@@ -191,21 +192,21 @@ Result<void> MachineStart::enroll(const std::string& token_secret) const {
 Result<void> MachineStart::become_voter() const {
   auto master = masters_as_machine(folder, record);
   TRY(master);
-  std::string obstacle;
+  std::string wait_reason;
   for (const planning::Stopwatch watch; watch.elapsed() < kStepTimeout;
        std::this_thread::sleep_for(2 * kStepPause)) {
     const auto step = master->call("/machines/member");
     TRY(step);
     const std::string state = text_in(*step, "etcd");
     if (state == "voter") return {};
-    obstacle = text_in(*step, "obstacle");
+    wait_reason = text_in(*step, "obstacle");
     if (state != "learner") continue;
-    if (obstacle.empty()) {
-      obstacle = "it has not reached the other members, or they cannot reach " +
-                 record.machine.peer_url() + "; on each master, open the master's port + 3";
+    if (wait_reason.empty()) {
+      wait_reason = "it has not reached the other members, or they cannot reach " +
+                    record.machine.peer_url() + "; on each master, open the master's port + 3";
     }
     if (folder.has("master/etcd.yaml")) {
-      TRY(daemons.check(Part::Etcd));
+      TRY(daemons.check(DaemonKind::Etcd));
       continue;
     }
     accounts::Names members;
@@ -214,33 +215,33 @@ Result<void> MachineStart::become_voter() const {
                         url);
     TRY(folder.write("master/etcd.yaml",
                      etcd_settings(folder, record, {join_texts(members, ",")})));
-    TRY(daemons.start(Part::Etcd));
+    TRY(daemons.start(DaemonKind::Etcd));
   }
-  return refuse("etcd has not joined the cluster after 60 s: " + obstacle +
-                (obstacle.ends_with("unhealthy cluster")
+  return refuse("etcd has not joined the cluster after 60 s: " + wait_reason +
+                (wait_reason.ends_with("unhealthy cluster")
                      ? "; first start each master that is down, or run `meseta machine remove`"
                      : ""));
 }
 
 Result<void> MachineStart::finish() const {
   TRY(folder.save(record));
-  if (record.machine.has_agent) TRY(daemons.start(Part::Agent));
-  return await_work();
+  if (record.machine.has_agent) TRY(daemons.start(DaemonKind::Agent));
+  return await_ready();
 }
 
-Result<void> MachineStart::found_cluster(const std::string& private_range) const {
+Result<void> MachineStart::create_cluster(const std::string& private_range) const {
   TRY(make_cluster_keys(flags, folder, record));
   TRY(folder.renew_master(record, accounts::unix_now()));
   TRY(write_daemon_settings(flags, folder, record, private_range));
   if (record.has_etcd()) {
     TRY(folder.write("master/etcd.yaml", etcd_settings(folder, record, {.is_new = true})));
-    TRY(daemons.start(Part::Etcd));
+    TRY(daemons.start(DaemonKind::Etcd));
     TRY(await_etcd());
     TRY(folder.write("master/etcd.yaml", etcd_settings(folder, record, {})));
   }
   TRY(restore_first_registry(flags, folder, record));
-  TRY(daemons.start(Part::Master));
-  TRY(await_page(Part::Master, "/leaderz"));
+  TRY(daemons.start(DaemonKind::Master));
+  TRY(await_page(DaemonKind::Master, "/leaderz"));
   auto master = masters_as_authority(folder, record);
   TRY(master);
   const auto machines = master->get("/machines");
@@ -261,13 +262,13 @@ Result<void> MachineStart::join_cluster(const std::string& token_secret,
                                         const std::string& private_range) const {
   // If an earlier run configured etcd, start it first. It may already be a voting member, without
   // which the cluster cannot elect a leader.
-  if (folder.has("master/etcd.yaml")) TRY(daemons.start(Part::Etcd));
+  if (folder.has("master/etcd.yaml")) TRY(daemons.start(DaemonKind::Etcd));
   TRY(write_daemon_settings(flags, folder, record, private_range));
   TRY(enroll(token_secret));
   if (record.is_master) {
     TRY(folder.renew_master(record, accounts::unix_now()));
     if (record.has_etcd()) TRY(become_voter());
-    TRY(daemons.start(Part::Master));
+    TRY(daemons.start(DaemonKind::Master));
   }
   return finish();
 }
@@ -285,7 +286,7 @@ Result<void> MachineStart::renew_own_files() const {
 // Registers the new peer URL of this machine's etcd member. Until then the other members cannot
 // connect to this member, but it connects to them and so can still vote.
 Result<void> MachineStart::move_member() const {
-  return await(Part::Etcd, [&]() -> Result<void> {
+  return await(DaemonKind::Etcd, [&]() -> Result<void> {
     const auto etcd = accounts::EtcdMember::of(folder, record);
     TRY(etcd);
     const auto members = etcd->members();
@@ -301,16 +302,16 @@ Result<void> MachineStart::start_again() const {
   const bool moves = folder.has(kMovingMark);
   if (record.is_master) {
     TRY(renew_own_files());
-    if (record.has_etcd()) TRY(daemons.start(Part::Etcd));
+    if (record.has_etcd()) TRY(daemons.start(DaemonKind::Etcd));
     if (record.has_etcd() && moves) TRY(await_etcd().and_then([&] { return move_member(); }));
-    TRY(daemons.start(Part::Master));
+    TRY(daemons.start(DaemonKind::Master));
   }
   if (moves) {
-    TRY(await_page(Part::Master, "/readyz"));
+    TRY(await_page(DaemonKind::Master, "/readyz"));
     TRY(claim_address(record.machine));
     ::unlink(folder.file(kMovingMark).c_str());
   }
-  return record.machine.has_agent ? daemons.start(Part::Agent) : Result<void>();
+  return record.machine.has_agent ? daemons.start(DaemonKind::Agent) : Result<void>();
 }
 
 // Waits until the agent is ready. If the machine has lost its IP address, the agent registers a new
@@ -319,8 +320,8 @@ Result<void> MachineStart::await_agent() const {
   const auto notice = folder.read("agent/notice.json").and_then(accounts::read_notice);
   if (record.is_master || !notice || !notice->refuses_copies ||
       !accounts::has_lost_address(folder, record))
-    return await_page(Part::Agent, "/readyz");
-  TRY(await(Part::Agent, [&]() -> Result<void> {
+    return await_page(DaemonKind::Agent, "/readyz");
+  TRY(await(DaemonKind::Agent, [&]() -> Result<void> {
     const auto stored = folder.record();
     TRY(stored);
     if (stored->machine.ip == record.machine.ip)
@@ -329,13 +330,13 @@ Result<void> MachineStart::await_agent() const {
     return {};
   }));
   daemons.stop();
-  TRY(daemons.start(Part::Agent));
-  return await_page(Part::Agent, "/readyz");
+  TRY(daemons.start(DaemonKind::Agent));
+  return await_page(DaemonKind::Agent, "/readyz");
 }
 
-Result<void> MachineStart::await_work() const {
+Result<void> MachineStart::await_ready() const {
   if (record.has_etcd()) TRY(await_etcd());
-  if (record.is_master) TRY(await_page(Part::Master, "/readyz"));
+  if (record.is_master) TRY(await_page(DaemonKind::Master, "/readyz"));
   if (record.machine.has_agent) TRY(await_agent());
   auto master = masters_as_machine(folder, record);
   TRY(master);
@@ -359,12 +360,12 @@ Result<void> MachineStart::claim_address(const accounts::Machine& place) const {
   auto master = masters_as_machine(folder, record);
   TRY(master);
   const auto renewed = master->call("/machines/renew", *body);
-  if (std::cmp_equal(master->status(), kCopyStatus)) return refuse(copy_refusal(record));
+  if (std::cmp_equal(master->status(), kCopyStatus)) return refuse(clone_error(record));
   TRY(renewed);
   return folder.write("agent/agent.pem", text_in(*renewed, "certificate"));
 }
 
-Result<void> MachineStart::move() const {
+Result<void> MachineStart::change_address() const {
   accounts::Machine place = record.machine;
   place.ip = flags.get("ip").value_or("");
   TRY(record.is_master ? folder.write(kMovingMark, "") : claim_address(place));
@@ -373,7 +374,7 @@ Result<void> MachineStart::move() const {
   return record.is_master ? folder.add_master(record, place.master_address()) : folder.save(record);
 }
 
-Result<void> MachineStart::go_on_alone() const {
+Result<void> MachineStart::force_new_cluster() const {
   daemons.stop();
   TRY(renew_own_files());
   {
@@ -383,7 +384,7 @@ Result<void> MachineStart::go_on_alone() const {
     TRY(make_folder(forced.file("master")));
     TRY(forced.write("master/etcd.yaml", etcd_settings(folder, record, {.is_forced = true})));
     const auto alone = child_daemons(forced);
-    const auto led = alone->start(Part::Etcd).and_then([&] {
+    const auto led = alone->start(DaemonKind::Etcd).and_then([&] {
       return MachineStart{flags, folder, record, *alone}.await_etcd();
     });
     alone->stop();
@@ -404,9 +405,9 @@ Result<accounts::Names> MachineStart::recover() const {
       if (check_page(folder, address, "/leaderz"))
         return refuse("--recover: " + address + " is the leader, so there is nothing to recover");
     }
-    TRY(go_on_alone());
+    TRY(force_new_cluster());
   }
-  TRY(await_page(Part::Master, "/leaderz"));
+  TRY(await_page(DaemonKind::Master, "/leaderz"));
   auto master = masters_as_authority(folder, record);
   TRY(master);
   const auto page = master->get("/machines");

@@ -18,9 +18,9 @@ namespace {
 
 constexpr const char* kUnitUser = "meseta";
 
-std::string unit_of(Part part) { return "meseta-" + part_name(part) + ".service"; }
+std::string unit_of(DaemonKind part) { return "meseta-" + daemon_name(part) + ".service"; }
 
-accounts::MachineFolder drop_ins_of(Part part) {
+accounts::MachineFolder drop_ins_of(DaemonKind part) {
   return accounts::MachineFolder("/etc/systemd/system/" + unit_of(part) + ".d");
 }
 
@@ -33,12 +33,12 @@ class UnitDaemons final : public MachineDaemons {
  public:
   explicit UnitDaemons(accounts::MachineFolder folder) : folder_(std::move(folder)) {}
 
-  Result<void> start(Part part) override {
-    if (part != Part::Agent) TRY(give_to_unit_user());
+  Result<void> start(DaemonKind part) override {
+    if (part != DaemonKind::Agent) TRY(chown_to_unit_user());
     const std::string text =
         "# Written by `meseta init` or `meseta join`. `meseta leave` removes it.\n"
         "[Service]\nExecStart=\nExecStart=" +
-        join_texts(command_of_part(part, folder_), " ") + "\n";
+        join_texts(command_of_daemon(part, folder_), " ") + "\n";
     const accounts::MachineFolder drop_ins = drop_ins_of(part);
     TRY(make_folder(drop_ins.path()));
     if (drop_ins.read("machine.conf").value_or("") != text)
@@ -48,22 +48,22 @@ class UnitDaemons final : public MachineDaemons {
     return {};
   }
 
-  Result<void> check(Part part) override {
+  Result<void> check(DaemonKind part) override {
     const std::string state = last_line_of(
         systemctl({"show", "--value", "--property=SubState", unit_of(part)}).value_or(""));
     if (state != "failed" && state != "auto-restart" && state != "dead") return {};
     const auto log = run_program({{installed_program("journalctl"), "--lines=1", "--output=cat",
                                    "_SYSTEMD_UNIT=" + unit_of(part)}});
-    return refuse("the " + part_name(part) + " exited: " + last_line_of(log.value_or("")) +
+    return refuse("the " + daemon_name(part) + " exited: " + last_line_of(log.value_or("")) +
                   "; see " + log_of(part));
   }
 
-  [[nodiscard]] std::string log_of(Part part) const override {
+  [[nodiscard]] std::string log_of(DaemonKind part) const override {
     return "`journalctl -u " + unit_of(part) + "`";
   }
 
   void stop() override {
-    for (auto part = kParts.rbegin(); part != kParts.rend(); ++part) {
+    for (auto part = kDaemonKinds.rbegin(); part != kDaemonKinds.rend(); ++part) {
       const accounts::MachineFolder drop_ins = drop_ins_of(*part);
       if (!drop_ins.has("machine.conf")) continue;
       static_cast<void>(systemctl({"disable", "--now", unit_of(*part)}));
@@ -76,7 +76,7 @@ class UnitDaemons final : public MachineDaemons {
   void supervise() override {}
 
  private:
-  [[nodiscard]] Result<void> give_to_unit_user() const {
+  [[nodiscard]] Result<void> chown_to_unit_user() const {
     const passwd* const user = getpwnam(kUnitUser);
     if (user == nullptr) return refuse("the user meseta is missing; run `systemd-sysusers`");
     const std::string top = folder_.file("master");
@@ -102,7 +102,7 @@ Result<void> check_units(const accounts::MachineFolder& folder) {
   if (access("/run/systemd/system", F_OK) != 0)
     return refuse("systemd is not running here; add --foreground");
   if (geteuid() != 0) return refuse("systemd units need root; use sudo, or add --foreground");
-  if (!systemctl({"cat", unit_of(Part::Etcd)}))
+  if (!systemctl({"cat", unit_of(DaemonKind::Etcd)}))
     return refuse(
         "Meseta's systemd units are not installed; install the package, or add --foreground");
   const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || strchr("/._-+", c); };

@@ -94,16 +94,16 @@ class Translator {
         places_.emplace(flag == nullptr ? setting.name : std::string(flag->name), setting.place);
     if (!is_new && first->second != setting.place) return;
     const Result<void> done = is_new ? apply(flag, setting) : refuse("it is given more than once");
-    if (!done) errors_.push_back(about(setting) + done.error().message);
+    if (!done) errors_.push_back(message_prefix(setting) + done.error().message);
   }
 
   Result<MesosTranslation> finish() {
-    if (errors_.empty()) return std::move(made_);
+    if (errors_.empty()) return std::move(translation_);
     return refuse(boost::join(errors_, "\nmeseta: "));
   }
 
  private:
-  static std::string about(const MesosSetting& setting) {
+  static std::string message_prefix(const MesosSetting& setting) {
     return (setting.place.empty() ? "" : setting.place + ": ") + "--" + setting.name + ": ";
   }
 
@@ -111,7 +111,7 @@ class Translator {
     if (flag == nullptr) return set(setting);
     if (is_usual(*flag, setting.value)) return {};
     if (flag->name == "zk" && only_master_) {
-      if (!setting.value.empty()) made_.zk_of_only_master = setting;
+      if (!setting.value.empty()) translation_.zk_of_only_master = setting;
       return {};
     }
     if (flag->fate == MesosFlag::Fate::Refused) return refuse(std::string(flag->words));
@@ -122,7 +122,7 @@ class Translator {
   }
 
   Result<void> warn(const MesosSetting& setting, std::string_view why) {
-    made_.warnings.push_back(about(setting) + "ignored: " + std::string(why));
+    translation_.warnings.push_back(message_prefix(setting) + "ignored: " + std::string(why));
     return {};
   }
 
@@ -138,10 +138,10 @@ class Translator {
     setting.name = flag->name;
     if (is_bool) setting.value = bool_text(setting.value);
     const auto other =
-        std::find_if(made_.flags.begin(), made_.flags.end(),
+        std::find_if(translation_.flags.begin(), translation_.flags.end(),
                      [&](const MesosSetting& one) { return one.name == flag->name; });
-    if (other == made_.flags.end()) {
-      made_.flags.push_back(std::move(setting));
+    if (other == translation_.flags.end()) {
+      translation_.flags.push_back(std::move(setting));
     } else if (is_bool) {
       // The boolean flags that can be set twice all turn on authentication, so `true` takes
       // precedence.
@@ -160,7 +160,7 @@ class Translator {
   bool only_master_ = false;
   // For each flag name, the place that supplied the setting that takes precedence.
   std::map<std::string, std::string> places_;
-  MesosTranslation made_;
+  MesosTranslation translation_;
   std::vector<std::string> errors_;
 };
 

@@ -17,11 +17,13 @@ namespace {
 using Options = Daemon::Options;
 
 Duration& registration_backoff(Options& o) { return o.agent.registration_backoff; }
-Duration& executor_time(Options& o) { return o.agent.executor_registration_timeout; }
-Duration& executor_time_again(Options& o) { return o.agent.executor_reregistration_timeout; }
+Duration& executor_register_timeout(Options& o) { return o.agent.executor_registration_timeout; }
+Duration& executor_reregister_timeout(Options& o) {
+  return o.agent.executor_reregistration_timeout;
+}
 Duration& executor_grace(Options& o) { return o.agent.executor_shutdown_grace; }
-Duration& recovery_time(Options& o) { return o.recovery_timeout; }
-Duration& master_silence(Options& o) { return o.master_silence_timeout; }
+Duration& recovery_timeout(Options& o) { return o.recovery_timeout; }
+Duration& master_timeout(Options& o) { return o.master_silence_timeout; }
 bool& strictness(Options& o) { return o.strict; }
 bool& executor_tokens(Options& o) { return o.security.executors; }
 
@@ -123,11 +125,11 @@ OptionFlags general_options_of_agent() {
           "master-silence-timeout",
           "Time after which the agent disconnects from a master that does not answer. The agent "
           "sends three pings in this period, and asks the other masters if an answer is late.",
-          master_silence, {seconds(1), seconds(30)}),
+          master_timeout, {seconds(1), seconds(30)}),
       duration_flag("recovery-timeout",
                     "Time after which checkpointed tasks are killed if the agent has not "
                     "recovered.",
-                    recovery_time, {seconds(1), days(365)}),
+                    recovery_timeout, {seconds(1), days(365)}),
       parsed_flag({.name = "ip6",
                    .value = "ADDRESS",
                    .help = "IPv6 address to report for tasks in the machine's network. The agent "
@@ -145,11 +147,11 @@ OptionFlags executor_options() {
                 executor_tokens),
       duration_flag("executor-registration-timeout",
                     "Time for executors to register after their launch. Then they are killed.",
-                    executor_time, {milliseconds(1), days(1)}),
+                    executor_register_timeout, {milliseconds(1), days(1)}),
       duration_flag("executor-reregistration-timeout",
                     "Time for executors to reregister after an agent restart. Then they are "
                     "killed.",
-                    executor_time_again, {milliseconds(1), days(1)}),
+                    executor_reregister_timeout, {milliseconds(1), days(1)}),
       bool_flag("http-executor-domain-sockets",
                 "Serve only executors, of all users, at --domain-socket-location, or else at "
                 "agent.sock in --work-dir.",

@@ -17,7 +17,7 @@ using Options = Daemon::Options;
 
 std::string& containerizers(Options& o) { return o.containerizers; }
 std::string& isolation(Options& o) { return o.isolation; }
-std::string& on_request(Options& o) { return o.containers.on_request; }
+std::string& on_request_isolators(Options& o) { return o.containers.on_request; }
 std::string& cgroups_root(Options& o) { return o.containers.cgroups_root; }
 std::string& images_folder(Options& o) { return o.containers.images; }
 std::string& docker_registry(Options& o) { return o.containers.registry; }
@@ -191,7 +191,7 @@ OptionFlags container_flags() {
                  .help = "Additional isolators, used only for tasks that ask for a feature such as "
                          "an image or a volume. Give their names, 'none', or 'all' for every "
                          "isolator that the agent can provide."},
-                on_request),
+                on_request_isolators),
       parsed_flag({.name = "effective-capabilities",
                    .value = std::string(kJson),
                    .help = "Mesos CapabilityInfo for tasks that use the mesos containerizer and "

@@ -46,10 +46,11 @@ const std::vector<FlagNeed>& flag_needs() {
 
 // Isolators apply only to the containerizer `mesos`. The exception is disk/du, which also measures
 // the volumes of Docker containers.
-std::vector<IdleFlag> idle_flags(const Flags& flags, const std::string& containerizers,
-                                 const std::string& isolation) {
+std::vector<IneffectiveFlag> ineffective_flags(const Flags& flags,
+                                               const std::string& containerizers,
+                                               const std::string& isolation) {
   const bool has_docker = lists_name(containerizers, "docker");
-  std::vector<IdleFlag> idle;
+  std::vector<IneffectiveFlag> idle;
   for (const FlagNeed& need : flag_needs()) {
     if (!is_turned_on(flags, need.flag) || (need.works_in_docker && has_docker)) continue;
     const bool can_isolate =

@@ -19,15 +19,15 @@ struct FlagNeed {
 
 [[nodiscard]] const std::vector<FlagNeed>& flag_needs();
 
-struct IdleFlag {
+struct IneffectiveFlag {
   std::string flag;
   // The setting that would give the flag an effect, such as `--isolation=cgroups/mem`.
   std::string needs;
 };
 
 // Returns the flags that are set but have no effect with the given containerizers and isolators.
-[[nodiscard]] std::vector<IdleFlag> idle_flags(const Flags& flags,
-                                               const std::string& containerizers,
-                                               const std::string& isolation);
+[[nodiscard]] std::vector<IneffectiveFlag> ineffective_flags(const Flags& flags,
+                                                             const std::string& containerizers,
+                                                             const std::string& isolation);
 
 }  // namespace meseta::cli

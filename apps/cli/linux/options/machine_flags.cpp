@@ -107,7 +107,7 @@ Result<Flags> with_machine_flags(Flags flags, accounts::Server server) {
   return flags;
 }
 
-void leave_access_to_accounts(DaemonOptions& options) {
+void authorize_by_accounts(DaemonOptions& options) {
   if (options.security.machine_folder.empty()) return;
   options.security.accounts =
       std::make_shared<accounts::AccountPolicy>(options.policy.authorization_policy);

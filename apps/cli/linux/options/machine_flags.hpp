@@ -28,6 +28,6 @@ using FlagValues = std::map<std::string, std::string>;
 
 // If the master runs with --machine-dir, makes the cluster's accounts decide authorization. It must
 // be called after all other options have been read.
-void leave_access_to_accounts(DaemonOptions& options);
+void authorize_by_accounts(DaemonOptions& options);
 
 }  // namespace meseta::cli

@@ -22,10 +22,10 @@ std::vector<std::string> names_in(const std::string& list) {
 }
 
 template <class Interface>
-Result<ModuleInstance<Interface>> created(const std::string& flag, const std::string& name) {
-  auto made = process_modules().create<Interface>(name);
-  if (!made) return refuse("--" + flag + ": " + made.error().message);
-  return made;
+Result<ModuleInstance<Interface>> create_module(const std::string& flag, const std::string& name) {
+  auto instance = process_modules().create<Interface>(name);
+  if (!instance) return refuse("--" + flag + ": " + instance.error().message);
+  return instance;
 }
 
 // Creates the modules in `names` and combines them into one object that calls them in order.
@@ -38,9 +38,9 @@ Result<std::shared_ptr<Interface>> chain_of(const std::string& flag,
     if (std::count(names.begin(), names.end(), name) > 1) {
       return refuse(std::string("--").append(flag).append(": ").append(name) + " is given twice");
     }
-    auto made = created<Interface>(flag, name);
-    TRY(made);
-    chain.push_back(*std::move(made));
+    auto instance = create_module<Interface>(flag, name);
+    TRY(instance);
+    chain.push_back(*std::move(instance));
   }
   return chain.empty() ? nullptr : guarded(std::move(chain));
 }
@@ -67,7 +67,9 @@ OptionFlag per_agent(const std::string& flag, std::string help,
   const auto read = [flag, field](const std::string& name, Daemon::Options& to) -> Result<void> {
     if (name.empty()) return {};
     const auto make = [flag, name] {
-      return created<Interface>(flag, name).map([](auto one) { return guarded(std::move(one)); });
+      return create_module<Interface>(flag, name).map([](auto one) {
+        return guarded(std::move(one));
+      });
     };
     field(to) = make;
     // Create one instance now, so that errors are reported before the daemon starts.
@@ -84,9 +86,9 @@ Result<void> add_loaded(const std::string& flag, const std::string& list,
                         std::map<std::string, std::shared_ptr<const Interface>, std::less<>>& to) {
   for (const std::string& name : names_in(list)) {
     if (!process_modules().all().contains(name)) continue;
-    auto made = created<Interface>(flag, name);
-    TRY(made);
-    to[name] = guarded(*std::move(made));
+    auto instance = create_module<Interface>(flag, name);
+    TRY(instance);
+    to[name] = guarded(*std::move(instance));
   }
   return {};
 }

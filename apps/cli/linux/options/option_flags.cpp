@@ -20,7 +20,7 @@ std::string name_in_mesos(std::string name) {
 }
 
 // Formats a duration in the short form used in help and error messages, such as `7d` or `15s`.
-std::string brief(Duration span) {
+std::string short_duration(Duration span) {
   const bool in_days = span.ns != 0 && span % days(1) == Duration{};
   return in_days ? std::to_string(span / days(1)) + "d" : print_duration(span.ns);
 }
@@ -38,7 +38,9 @@ std::string mesos_text(Duration span) {
   return span.ns == 0 ? "0secs" : exact_text(magnitude(span.ns), kUnits);
 }
 
-std::string range_text(Span span) { return brief(span.min) + " to " + brief(span.max); }
+std::string range_text(Span span) {
+  return short_duration(span.min) + " to " + short_duration(span.max);
+}
 
 std::string show_optional(const std::optional<Duration>& span) {
   return span ? mesos_text(*span) : "";
@@ -80,10 +82,10 @@ OptionFlag duration_flag(std::string name, std::string help, Field<Duration> fie
 }
 
 OptionFlag duration_flag(std::string name, std::string help, Field<std::optional<Duration>> field,
-                         Span span, std::string standard) {
+                         Span span, std::string default_text) {
   return any_duration_flag(
-      {.name = std::move(name), .help = std::move(help), .standard = std::move(standard)}, field,
-      span);
+      {.name = std::move(name), .help = std::move(help), .standard = std::move(default_text)},
+      field, span);
 }
 
 OptionFlag count_flag(std::string name, std::string help, Field<std::uint32_t> field, Range range) {
@@ -171,12 +173,12 @@ OptionFlags joined(std::initializer_list<OptionFlags> tables) {
 }
 
 CommandLine with_options(CommandLine line, const OptionFlags& table,
-                         const Daemon::Options& standard) {
+                         const Daemon::Options& defaults) {
   for (const OptionFlag& option : table) {
     Flag flag = option.flag;
-    const std::string value = option.show(standard);
+    const std::string value = option.show(defaults);
     const auto ns = flag.value == kDuration ? parse_duration(value) : std::nullopt;
-    if (!value.empty()) flag.standard = ns ? brief(Duration{*ns}) : value;
+    if (!value.empty()) flag.standard = ns ? short_duration(Duration{*ns}) : value;
     line.flags.push_back(std::move(flag));
   }
   return line;

@@ -45,10 +45,10 @@ struct Range {
 
 // Returns a flag whose value is a duration within `span`, such as `10secs`, `5mins` or `500ms`.
 OptionFlag duration_flag(std::string name, std::string help, Field<Duration> field, Span span);
-// Returns a duration flag for an optional field. `standard` is the text that the help shows as the
-// default when the field is unset.
+// Returns a duration flag for an optional field. `default_text` is the text that the help shows as
+// the default when the field is unset.
 OptionFlag duration_flag(std::string name, std::string help, Field<std::optional<Duration>> field,
-                         Span span, std::string standard);
+                         Span span, std::string default_text);
 OptionFlag count_flag(std::string name, std::string help, Field<std::uint32_t> field, Range range);
 // Returns a flag whose value is a size in bytes, such as `4096` or `32MB`.
 OptionFlag bytes_flag(std::string name, std::string help, Field<std::int64_t> field, Range range);
@@ -78,9 +78,9 @@ template <class T>
 [[nodiscard]] OptionFlags joined(std::initializer_list<OptionFlags> tables);
 
 // Returns `line` with the flags of `table` added. The default values in the help are taken from
-// `standard`.
+// `defaults`.
 [[nodiscard]] CommandLine with_options(CommandLine line, const OptionFlags& table,
-                                       const Daemon::Options& standard);
+                                       const Daemon::Options& defaults);
 // Sets each option of `table` whose flag was given. It also records the values of all these options
 // in `to.flags`, for the /flags page.
 [[nodiscard]] Result<void> read_options(const Flags& flags, const OptionFlags& table,

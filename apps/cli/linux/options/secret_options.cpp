@@ -28,9 +28,9 @@ Result<void> read_secrets_folder(const std::string& folder, Daemon::Options& to)
 
 Result<void> read_secret_resolver(const std::string& name, Daemon::Options& to) {
   if (name.empty()) return {};
-  auto made = process_modules().create<SecretResolver>(name);
-  if (!made) return refuse("--secret-resolver: " + made.error().message);
-  return set_resolver(guarded(*std::move(made)), to);
+  auto resolver = process_modules().create<SecretResolver>(name);
+  if (!resolver) return refuse("--secret-resolver: " + resolver.error().message);
+  return set_resolver(guarded(*std::move(resolver)), to);
 }
 
 Result<void> read_secrets_tmpfs(const std::string& folder, Daemon::Options& to) {

@@ -77,7 +77,7 @@ Flag client_certificate_flag() {
           .group = "TLS"};
 }
 
-CommandLine with(CommandLine line, std::initializer_list<List> lists) {
+CommandLine with_flag_lists(CommandLine line, std::initializer_list<List> lists) {
   for (const List& flags : lists) line.flags.insert(line.flags.end(), flags.begin(), flags.end());
   return line;
 }
@@ -117,7 +117,7 @@ Result<void> read_sites(const Flags& flags, const std::string& flag,
 
 // Returns true if the server must present a master's certificate. Agents have certificates from the
 // same CA, so without this check an agent could pose as a master and obtain the client's secret.
-bool asks_only_masters(const Flags& flags) {
+bool requires_master_cert(const Flags& flags) {
   return !login_in(flags).empty() || (flags.has("machine-dir") && flags.has("master"));
 }
 
@@ -154,7 +154,7 @@ Result<void> check_exposure(const Flags& flags, const Daemon::Options& options) 
 }
 
 // Warns if the file with the secrets of the flag `name` is readable by all users.
-void warn_of_readers(const Flags& flags, const std::string& name) {
+void warn_if_world_readable(const Flags& flags, const std::string& name) {
   std::string path = file_of_json_flag(flags.get(name).value_or(""));
   // The secrets can also be written directly in the configuration file.
   const auto config = flags.get("config");
@@ -172,7 +172,7 @@ Result<void> read_secrets(const Flags& flags, const std::string& name,
                           Result<T> (*parse)(std::string_view), T& to,
                           std::shared_ptr<Reloadable<T>>& file) {
   TRY(read_json_flag(flags, name, parse, to));
-  warn_of_readers(flags, name);
+  warn_if_world_readable(flags, name);
   const std::string path = file_of_json_flag(flags.get(name).value_or(""));
   if (path.empty()) return {};
   file = std::make_shared<Reloadable<T>>(to, std::vector{path},
@@ -193,15 +193,15 @@ CommandLine with_client_security(CommandLine line) {
        .help =
            "YAML file that sets --master, --request-timeout, --credential and the --ssl-* flags.",
        .standard = "none"});
-  return with_store_flags(with(std::move(line), {{credential_flag()}, tls_flags()}));
+  return with_store_flags(with_flag_lists(std::move(line), {{credential_flag()}, tls_flags()}));
 }
 
 CommandLine with_agent_security(CommandLine line) {
-  return with(std::move(line),
-              {{credential_flag()},
-               tls_flags(),
-               authentication_flags("http-credentials", {}, "containers or the log level"),
-               {client_certificate_flag()}});
+  return with_flag_lists(
+      std::move(line), {{credential_flag()},
+                        tls_flags(),
+                        authentication_flags("http-credentials", {}, "containers or the log level"),
+                        {client_certificate_flag()}});
 }
 
 CommandLine with_container_access(CommandLine line) {
@@ -216,7 +216,7 @@ CommandLine with_container_access(CommandLine line) {
       {.name = "executor-containers",
        .help = "Let custom executors launch and use containers that are nested in their own.",
        .group = kAccess}};
-  return with(std::move(line), {flags});
+  return with_flag_lists(std::move(line), {flags});
 }
 
 CommandLine with_master_security(CommandLine line) {
@@ -228,10 +228,10 @@ CommandLine with_master_security(CommandLine line) {
        .help = "Principals that may replace the ACLs at run time, separated by commas.",
        .standard = "none"},
   };
-  return with(std::move(line),
-              {authentication_flags("credentials", required, "the cluster or the log level"),
-               tls_flags(),
-               {client_certificate_flag()}});
+  return with_flag_lists(std::move(line), {authentication_flags("credentials", required,
+                                                                "the cluster or the log level"),
+                                           tls_flags(),
+                                           {client_certificate_flag()}});
 }
 
 Result<Caller> caller_of(const Flags& flags) {
@@ -259,13 +259,13 @@ Result<Caller> caller_of(const Flags& flags) {
   if (verify != "true" && verify != "false") {
     return invalid_value("--ssl-verify-server-cert", verify, "true or false");
   }
-  auto tls =
-      Tls::load({.certificate = flags.get("ssl-cert-file").value_or(""),
-                 .key = flags.get("ssl-key-file").value_or(""),
-                 .authorities = flags.get("ssl-ca-file").value_or(""),
-                 .verify_server = verify == "true",
-                 .require_client = flags.has("ssl-require-client-cert"),
-                 .server_name = asks_only_masters(flags) ? accounts::kMasterCertificateName : ""});
+  auto tls = Tls::load(
+      {.certificate = flags.get("ssl-cert-file").value_or(""),
+       .key = flags.get("ssl-key-file").value_or(""),
+       .authorities = flags.get("ssl-ca-file").value_or(""),
+       .verify_server = verify == "true",
+       .require_client = flags.has("ssl-require-client-cert"),
+       .server_name = requires_master_cert(flags) ? accounts::kMasterCertificateName : ""});
   if (!tls) return refuse("--ssl-enabled: " + tls.error().message);
   caller.tls = *std::move(tls);
   if (const auto validity = caller.tls->validity(); validity && !validity->problem().empty()) {

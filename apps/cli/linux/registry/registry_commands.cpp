@@ -66,17 +66,18 @@ Result<RegistryContent> source_content(const RegistryPlace& place, const Flags& 
 }
 
 Loss loss_of_place(const RegistryPlace& place, const Result<RegistryContent>& present) {
-  Loss loss{.action = "Overwrite the registry in " + place.name(), .fate = "permanently deletes"};
+  Loss loss{.action = "Overwrite the registry in " + place.name(),
+            .consequence = "permanently deletes"};
   if (!present)
-    loss.evident.push_back("a registry that cannot be read: " + present.error().message);
+    loss.other_items.push_back("a registry that cannot be read: " + present.error().message);
   if (present && present->identity.epoch != Epoch() && present->moved_to.empty())
-    loss.evident.push_back(registry_summary(*present));
+    loss.other_items.push_back(registry_summary(*present));
   return loss;
 }
 
 Result<void> fill_target(std::string_view command, RegistryPlace& place, RegistryContent& content,
                          const Flags& flags) {
-  TRY(place.exclude_masters());
+  TRY(place.check_no_masters());
   const auto present = place.read();
   if (!flags.has("replace")) {
     if (!present)
@@ -112,7 +113,7 @@ Result<std::string> back_up_registry(const Flags& flags) {
   return "Saved " + registry_summary(*content) + " to " + file;
 }
 
-std::string what_waits(const std::set<std::string>& spaces, const HeldMaintenance& held) {
+std::string on_hold_text(const std::set<std::string>& spaces, const HeldMaintenance& held) {
   std::string text;
   if (!spaces.empty()) {
     text += "\nHeld namespaces: " + join_texts({spaces.begin(), spaces.end()}, ", ") +
@@ -159,7 +160,7 @@ Result<std::string> restore_registry(const Flags& flags) {
   TRY(places);
   const bool resumes = flags.has("resume");
   const std::set<std::string> spaces = mark_namespaces_restored(content->entries, resumes);
-  const std::string rest = !resumes ? what_waits(spaces, hold_maintenance(content->records))
+  const std::string rest = !resumes ? on_hold_text(spaces, hold_maintenance(content->records))
                            : spaces.empty()
                                ? ""
                                : "\nThe namespaces return to their state in the backup. Job runs "
@@ -173,8 +174,8 @@ Result<std::string> restore_registry(const Flags& flags) {
 // Copies the secrets key from `from` to `to` if services have secrets and both places are folders.
 // Returns a message that says what was done, or what the user must do. The registry holds these
 // secrets only in encrypted form, and the key is in a separate file.
-std::string pass_key_on(const RegistryPlace& from, const RegistryPlace& to,
-                        const RegistryEntries& entries) {
+std::string copy_secrets_key(const RegistryPlace& from, const RegistryPlace& to,
+                             const RegistryEntries& entries) {
   const bool has_secrets = std::ranges::any_of(entries, [](const auto& entry) {
     return entry.first.starts_with(kNamespaceEntries) &&
            entry_body(entry.second).value_or(EntryBody()).sealed;
@@ -184,7 +185,7 @@ std::string pass_key_on(const RegistryPlace& from, const RegistryPlace& to,
   if (from.key_file().empty()) return need + "the same --secrets-key as before";
   std::string advice = need + "a copy of " + from.key_file() + " as --secrets-key";
   if (!to.is_folder()) return advice;
-  const auto copied = to.take_key_of(from);
+  const auto copied = to.copy_key_from(from);
   return copied ? "\nCopied the secrets key to " + to.key_file()
                 : advice + ", because " + copied.error().message;
 }
@@ -199,11 +200,11 @@ Result<std::string> copy_registry(const Flags& flags) {
     // Check the source before it is locked, so that no lock file is created in a wrong folder.
     TRY(source_content(from, flags));
   }
-  TRY(from.exclude_masters());
+  TRY(from.check_no_masters());
   auto content = source_content(from, flags);
   TRY(content);
   TRY(fill_target("registry copy", to, *content, flags));
-  const std::string key = pass_key_on(from, to, content->entries);
+  const std::string key = copy_secrets_key(from, to, content->entries);
   if (const auto marked = from.mark_moved(to.name(), content->identity.epoch); !marked) {
     return refuse(marked.error().message +
                   "; the registry was copied, but masters can still use this place. If the two "
@@ -225,8 +226,8 @@ Command registry_command(CommandLine line) {
                         .standard = "10s"});
   static const CommandLine kLine = with_store_flags(std::move(line));
   return {Purpose::Operate, &kLine, [](const Flags& flags) {
-            const auto told = Act(flags);
-            return told ? print_out(*told + "\n", Met) : bad_input(told.error().message);
+            const auto output = Act(flags);
+            return output ? print_out(*output + "\n", Met) : bad_input(output.error().message);
           }};
 }
 

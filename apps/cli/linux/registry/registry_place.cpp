@@ -52,7 +52,7 @@ std::string running_masters(const std::vector<Coordinator::ElectionEntry>& elect
 // When this process runs as root, transfers the registry files that root owns to the owner of the
 // folder. The files have mode 0600, so a master that runs as that user could not open them
 // otherwise.
-Result<void> give_to_owner(const std::string& folder, std::uint32_t number) {
+Result<void> chown_to_owner(const std::string& folder, std::uint32_t number) {
   struct stat owner {};
   if (geteuid() != 0 || stat(folder.c_str(), &owner) != 0 || owner.st_uid == 0) return {};
   for (const std::string& path :
@@ -103,7 +103,7 @@ Result<std::vector<RegistryPlace>> RegistryPlace::all_of(const std::vector<std::
     TRY(client);
     places[i].name_ = urls[i].display_text();
     places[i].client_ = *std::move(client);
-    places[i].patience_ = *patience;
+    places[i].timeout_ = *patience;
   }
   return places;
 }
@@ -127,14 +127,14 @@ Result<void> RegistryPlace::lock_folder() {
   auto lock = try_lock(leader_lock_path(name_, lock_number_));
   TRY(lock);
   lock_ = *std::move(lock);
-  if (lock_) return give_to_owner(name_, lock_number_);
+  if (lock_) return chown_to_owner(name_, lock_number_);
   const std::string leader = read_file(name_ + "/leader").value_or("");
   return failure("masters are running there" +
                  (leader.empty() ? "" : " (" + leader.substr(0, leader.find('\n')) + ")") +
                  "; stop all of them first (tasks keep running)");
 }
 
-Result<void> RegistryPlace::exclude_masters() {
+Result<void> RegistryPlace::check_no_masters() {
   if (is_folder()) return lock_folder();
   const auto election_entries = client_->election_entries();
   if (!election_entries) return failure(election_entries.error().message);
@@ -147,7 +147,7 @@ Result<void> RegistryPlace::exclude_masters() {
 std::unique_ptr<RegistryStore> RegistryPlace::store() const {
   if (client_) {
     return std::make_unique<RemoteRegistry>(
-        client_, RemoteRegistry::Options{.location = name_, .retry_timeout = patience_});
+        client_, RemoteRegistry::Options{.location = name_, .retry_timeout = timeout_});
   }
   return std::make_unique<FolderRegistry>(
       FolderRegistry::Options{.folder = name_,
@@ -160,8 +160,8 @@ tl::unexpected<Refusal> RegistryPlace::failure(const std::string& why) const {
   return refuse(why.starts_with(name_) ? why : name_ + ": " + why);
 }
 
-Result<void> RegistryPlace::written(const Result<void>& outcome) const {
-  const Result<void> given = is_folder() ? give_to_owner(name_, lock_number_) : Result<void>();
+Result<void> RegistryPlace::finish_write(const Result<void>& outcome) const {
+  const Result<void> given = is_folder() ? chown_to_owner(name_, lock_number_) : Result<void>();
   return outcome ? given : failure(outcome.error().message);
 }
 
@@ -172,17 +172,17 @@ Result<RegistryContent> RegistryPlace::read() const {
 }
 
 Result<void> RegistryPlace::replace(const RegistryContent& content) const {
-  // The temporary store closes the database at the end of this line, before written() changes the
-  // owner of its files.
+  // The temporary store closes the database at the end of this line, before finish_write() changes
+  // the owner of its files.
   const auto replaced = store()->replace(content);
-  return written(replaced);
+  return finish_write(replaced);
 }
 
 std::string RegistryPlace::key_file() const {
   return is_folder() && access((name_ + kKeyFile).c_str(), F_OK) == 0 ? name_ + kKeyFile : "";
 }
 
-Result<void> RegistryPlace::take_key_of(const RegistryPlace& other) const {
+Result<void> RegistryPlace::copy_key_from(const RegistryPlace& other) const {
   if (!key_file().empty()) {
     const auto own = read_file(key_file());
     if (own && own == read_file(other.key_file())) return {};
@@ -191,11 +191,11 @@ Result<void> RegistryPlace::take_key_of(const RegistryPlace& other) const {
   std::error_code error;
   std::filesystem::copy_file(other.key_file(), name_ + kKeyFile, error);
   if (error) return refuse("it cannot be copied: " + error.message());
-  return written({});
+  return finish_write({});
 }
 
 Result<void> RegistryPlace::mark_moved(const std::string& to, Epoch epoch) const {
-  return written(store()->mark_moved(to, epoch));
+  return finish_write(store()->mark_moved(to, epoch));
 }
 
 }  // namespace meseta::cli

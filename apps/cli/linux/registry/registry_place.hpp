@@ -30,10 +30,10 @@ class RegistryPlace {
 
   // Fails if masters are running on this place, and names them in the error. For a folder, it
   // creates the folder if necessary and holds its lock while this object exists.
-  [[nodiscard]] Result<void> exclude_masters();
+  [[nodiscard]] Result<void> check_no_masters();
 
   // These three functions forward to RegistryStore (see registry_store.hpp). replace() and
-  // mark_moved() may be called only after exclude_masters().
+  // mark_moved() may be called only after check_no_masters().
   [[nodiscard]] Result<RegistryContent> read() const;
   [[nodiscard]] Result<void> replace(const RegistryContent& content) const;
   [[nodiscard]] Result<void> mark_moved(const std::string& to, Epoch epoch) const;
@@ -43,18 +43,18 @@ class RegistryPlace {
   [[nodiscard]] std::string key_file() const;
   // Copies the secrets key file of `other` into this folder. Fails if this folder already has a
   // different key.
-  [[nodiscard]] Result<void> take_key_of(const RegistryPlace& other) const;
+  [[nodiscard]] Result<void> copy_key_from(const RegistryPlace& other) const;
 
  private:
   [[nodiscard]] Result<void> find_folder(const std::string& path);
   [[nodiscard]] Result<void> lock_folder();
   [[nodiscard]] std::unique_ptr<RegistryStore> store() const;
   [[nodiscard]] tl::unexpected<Refusal> failure(const std::string& why) const;
-  [[nodiscard]] Result<void> written(const Result<void>& outcome) const;
+  [[nodiscard]] Result<void> finish_write(const Result<void>& outcome) const;
 
   std::string name_;
   std::shared_ptr<Coordinator> client_;
-  Duration patience_;
+  Duration timeout_;
   std::uint32_t lock_number_ = 0;
   FileLock lock_;
 };

@@ -84,29 +84,29 @@ class RealVictims {
   std::map<TaskId, Task> tasks_;
 };
 
-// RealMoney derives task launches and ends from the agents' events and reports them to a
+// RealCosts derives task launches and ends from the agents' events and reports them to a
 // CostLedger, which computes the cost of the run.
-class RealMoney {
+class RealCosts {
  public:
-  RealMoney(const Scenario& scenario, const Census& census) : book_(scenario, census) {}
+  RealCosts(const Scenario& scenario, const Census& census) : ledger_(scenario, census) {}
 
   void handled(std::uint32_t agent, const Event& event, std::span<const Want> wants, Duration now) {
     if (event.body.is<TaskEnded>()) {
       const auto& ended = event.as<TaskEnded>();
       const auto task = tasks_.extract({ended.framework, ended.task});
-      if (task) book_.record_use(agent, ended.framework, *task.mapped(), -1, now);
+      if (task) ledger_.record_use(agent, ended.framework, *task.mapped(), -1, now);
     }
     for (const Want& want : wants) {
       if (want.verb != Want::Verb::Launch) continue;
       const RunTask& run = want.body.as<RunTask>();
       tasks_[{run.framework, run.task->name}] = run.task;
-      book_.record_use(agent, run.framework, *run.task, 1, now);
+      ledger_.record_use(agent, run.framework, *run.task, 1, now);
     }
   }
-  [[nodiscard]] Money close(Duration end) { return book_.close(end); }
+  [[nodiscard]] Money close(Duration end) { return ledger_.close(end); }
 
  private:
-  planning::CostLedger book_;
+  planning::CostLedger ledger_;
   std::map<TaskId, Ref<TaskInfo>> tasks_;
 };
 
@@ -115,7 +115,7 @@ class RealMoney {
 class RealWatch final : public Observer {
  public:
   RealWatch(planning::RunHistories& histories, planning::RunRecorder* recorder,
-            const Census& census, RealVictims* victims, RealMoney* money)
+            const Census& census, RealVictims* victims, RealCosts* money)
       : histories_(histories),
         recorder_(recorder),
         census_(census),
@@ -132,12 +132,12 @@ class RealWatch final : public Observer {
     }
     const std::uint32_t* const agent = money_ != nullptr ? agents_.find(what.target) : nullptr;
     if (agent != nullptr) money_->handled(*agent, what.event, wants, what.now - world_->begin());
-    if (recorder_ != nullptr) tell_recorder(what, wants);
+    if (recorder_ != nullptr) notify_recorder(what, wants);
     if (victims_ != nullptr) victims_->handled(what, wants);
   }
 
  private:
-  void tell_recorder(const Handled& what, std::span<const Want> wants) {
+  void notify_recorder(const Handled& what, std::span<const Want> wants) {
     if (!std::exchange(begun_, true)) {
       recorder_->begin(
           {.census = &census_, .cast = &world_->components(), .start = world_->begin()});
@@ -173,7 +173,7 @@ class RealWatch final : public Observer {
   planning::RunRecorder* recorder_;
   const Census& census_;
   RealVictims* victims_;  // The tracker of preempted tasks, or null if preemption is disabled.
-  RealMoney* money_;      // The tracker of costs, or null if the scenario has no prices.
+  RealCosts* money_;      // The tracker of costs, or null if the scenario has no prices.
   RealWorld* world_ = nullptr;
   bool begun_ = false;
   Lookup<NodeId, std::uint32_t> agents_;
@@ -214,7 +214,7 @@ Result<planning::RunOutcome> run_for_real(const planning::RunPlan& plan, const R
   std::optional<RealVictims> victims;
   if (plan.scenario.policy.preemption.enabled)
     tally.set_victim_watch(victims.emplace(tally).watch());
-  std::optional<RealMoney> money;
+  std::optional<RealCosts> money;
   if (planning::has_prices(plan.scenario)) money.emplace(plan.scenario, tally);
   RealWatch real_watch(histories, options.recorder, tally, victims ? &*victims : nullptr,
                        money ? &*money : nullptr);

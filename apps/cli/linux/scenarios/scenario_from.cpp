@@ -115,13 +115,13 @@ Result<void> read_import_sources(const Flags& flags, planning::SnapshotReader& r
 
 // Writes the scenario and its task list. Neither file appears under its final name until the
 // content of both has been written.
-Result<void> write_imported(const planning::ImportedScenario& made,
+Result<void> write_imported(const planning::ImportedScenario& imported,
                             const planning::ImportOptions& options) {
   const auto scenario = OutputFile::create(options.scenario_path);
   TRY(scenario);
-  (*scenario)->write(made.yaml);
-  if (!made.task_list.empty() && !(*scenario)->failed()) {
-    TRY(write_file(options.task_path, made.task_list));
+  (*scenario)->write(imported.yaml);
+  if (!imported.task_list.empty() && !(*scenario)->failed()) {
+    TRY(write_file(options.task_path, imported.task_list));
   }
   return (*scenario)->commit();
 }
@@ -131,13 +131,14 @@ Result<std::string> import_cluster(const Flags& flags) {
   TRY(options);
   planning::SnapshotReader reader;
   TRY(read_import_sources(flags, reader));
-  const auto made = planning::import_snapshot(reader.finish(), *options);
-  TRY(made);
-  TRY(write_imported(*made, *options));
-  for (const std::string& warning : made->warnings) complain("warning: " + warning);
-  for (const std::string& hint : made->hints) complain(hint);
-  const std::string list = made->task_list.empty() ? "" : " and " + options->task_path;
-  return without_controls("Wrote " + options->scenario_path + list + ": " + made->summary) + ".\n";
+  const auto imported = planning::import_snapshot(reader.finish(), *options);
+  TRY(imported);
+  TRY(write_imported(*imported, *options));
+  for (const std::string& warning : imported->warnings) complain("warning: " + warning);
+  for (const std::string& hint : imported->hints) complain(hint);
+  const std::string list = imported->task_list.empty() ? "" : " and " + options->task_path;
+  return without_controls("Wrote " + options->scenario_path + list + ": " + imported->summary) +
+         ".\n";
 }
 
 int scenario_from(const Flags& flags) {
@@ -145,7 +146,7 @@ int scenario_from(const Flags& flags) {
   return report ? print_out(*report, Met) : bad_input(without_controls(report.error().message));
 }
 
-int scenario_alone(const Flags& /*flags*/) {
+int scenario_without_verb(const Flags& /*flags*/) {
   return bad_input("missing subcommand; expected `meseta scenario from`");
 }
 
@@ -154,7 +155,7 @@ int scenario_alone(const Flags& /*flags*/) {
 std::vector<Command> scenario_commands() {
   static const CommandLine kGroup{.command = "scenario",
                                   .summary = "Write a scenario of a real cluster."};
-  static const CommandLine kFrom = MasterQuery::connected(
+  static const CommandLine kFrom = MasterQuery::with_connection_flags(
       {.command = "scenario from",
        .argument = "FILE...",
        .argument_optional = true,
@@ -197,7 +198,8 @@ std::vector<Command> scenario_commands() {
             .help = "Attributes or labels whose values form an agent's domain, from the largest "
                     "unit to the smallest. At most 8.",
             .standard = "the region and zone of the agent"}}});
-  return {{Purpose::Simulate, &kGroup, scenario_alone}, {Purpose::Simulate, &kFrom, scenario_from}};
+  return {{Purpose::Simulate, &kGroup, scenario_without_verb},
+          {Purpose::Simulate, &kFrom, scenario_from}};
 }
 
 }  // namespace meseta::cli

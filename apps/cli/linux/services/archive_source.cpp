@@ -65,7 +65,7 @@ Result<void> ArchiveSource::await_start() {
   return {};
 }
 
-Result<void> ArchiveSource::store() {
+Result<void> ArchiveSource::spool() {
   if (!is_pipe_) return {};
   const char* const named = std::getenv("TMPDIR");
   const std::string folder = named != nullptr && *named != '\0' ? named : kSpoolFolder;
@@ -87,7 +87,7 @@ Result<void> ArchiveSource::store() {
   return {};
 }
 
-Result<ArchiveContents> ArchiveSource::survey() {
+Result<ArchiveContents> ArchiveSource::scan() {
   first_.clear();
   const Descriptor output(memfd_create("survey", MFD_CLOEXEC));
   const Descriptor errors(memfd_create("errors", MFD_CLOEXEC));

@@ -21,11 +21,11 @@ class ArchiveSource {
   // Waits until the first bytes arrive. Fails if the input is empty.
   [[nodiscard]] Result<void> await_start();
   // If the source is a pipe, copies all of it to a temporary file. It must be called after
-  // await_start() and before survey().
-  [[nodiscard]] Result<void> store();
+  // await_start() and before scan().
+  [[nodiscard]] Result<void> spool();
   // Reads the whole archive and returns a summary of its contents. Fails if an agent would reject
   // the archive. Afterwards, next_part() starts again at the beginning.
-  [[nodiscard]] Result<ArchiveContents> survey();
+  [[nodiscard]] Result<ArchiveContents> scan();
   // Returns the next chunk of the archive, or an empty string at the end.
   [[nodiscard]] Result<std::string> next_part();
 

@@ -45,7 +45,7 @@ std::string advice_on_canaries(const std::set<std::string>& services) {
 
 }  // namespace
 
-ChangeEnd ChangeEnd::overtaken(const std::string& service, const std::string& how) {
+ChangeEnd ChangeEnd::superseded(const std::string& service, const std::string& how) {
   return {false,
           "another change has superseded this one: " + service + " " + how + "; see `meseta ps`"};
 }
@@ -54,20 +54,20 @@ ChangeGoal::ChangeGoal(const services::Change& change,
                        const std::vector<services::ChangeEffect>& effects)
     : kind_(change.kind) {
   for (const services::ServiceSpec& spec : change.stack.services) {
-    Aim& aim = aims_[spec.name];
+    Target& aim = targets_[spec.name];
     if (!spec.terms.everywhere && !spec.terms.job) aim.instances = spec.terms.instances;
     aim.scheduled = !spec.terms.schedule.empty();
   }
   for (const std::string& name : services::followers_with({}, change.stack))
-    aims_[name].follows = true;
+    targets_[name].follows_scheduled = true;
   for (const services::Change::Subject& subject : change.subjects) {
-    Aim& aim = aims_[subject.name];
+    Target& aim = targets_[subject.name];
     if (kind_ == GoalKind::Scale) aim.instances = subject.instances;
   }
-  const bool of_all = aims_.empty();
+  const bool of_all = targets_.empty();
   for (const services::ChangeEffect& effect : effects) {
-    if (!of_all && !aims_.contains(effect.service)) continue;
-    Aim& aim = aims_[effect.service];
+    if (!of_all && !targets_.contains(effect.service)) continue;
+    Target& aim = targets_[effect.service];
     if (effect.version != 0) aim.version = effect.version;
     // Use the count that the scheduler reports. If the file omits `instances`, the service keeps
     // the count from `meseta scale`.
@@ -80,25 +80,26 @@ std::vector<const services::ServiceStatus*> ChangeGoal::subjects_in(
     const ServicesView& view) const {
   std::vector<const services::ServiceStatus*> subjects;
   for (const services::ServiceStatus& service : view.services) {
-    if (aims_.contains(service.name)) subjects.push_back(&service);
+    if (targets_.contains(service.name)) subjects.push_back(&service);
   }
   return subjects;
 }
 
-std::optional<ChangeEnd> ChangeGoal::judge(const ServicesView& view) {
-  if (view.silent) return std::nullopt;
+std::optional<ChangeEnd> ChangeGoal::evaluate(const ServicesView& view) {
+  if (view.unanswered) return std::nullopt;
   if (kind_ == GoalKind::Down || kind_ == GoalKind::DeleteData || kind_ == GoalKind::ForgetData) {
-    return judge_removal(view);
+    return evaluate_removal(view);
   }
-  bool complete = view.listed;
+  bool complete = view.listings_current;
   const services::ServiceStatus* failed = nullptr;
   std::set<std::string> canaries;
-  for (auto& [name, aim] : aims_) {
+  for (auto& [name, aim] : targets_) {
     const services::ServiceStatus* const service = view.find(name);
     if (const std::string how = deviation(service, aim); !how.empty())
-      return ChangeEnd::overtaken(name, how);
+      return ChangeEnd::superseded(name, how);
     // Do not wait for jobs that run on a schedule, because such a run is not part of the change.
-    if (aim.follows || (aim.scheduled && (service->next_run != kTimeMax || service->failed)))
+    if (aim.follows_scheduled ||
+        (aim.scheduled && (service->next_run != kTimeMax || service->failed)))
       continue;
     complete = complete && service->settled && service->state != "running";
     if (const auto* const canary = canary_before(service, view)) {
@@ -113,16 +114,16 @@ std::optional<ChangeEnd> ChangeGoal::judge(const ServicesView& view) {
   return ChangeEnd{true, advice_on_canaries(canaries)};
 }
 
-std::optional<ChangeEnd> ChangeGoal::judge_removal(const ServicesView& view) const {
+std::optional<ChangeEnd> ChangeGoal::evaluate_removal(const ServicesView& view) const {
   // If the last service was removed, also wait until the scheduler has ended, so that the next
   // `meseta up` does not find a scheduler that is shutting down.
   bool complete = !view.ending;
-  for (const auto& [name, aim] : aims_) {
+  for (const auto& [name, aim] : targets_) {
     complete = complete && !view.has_unknown_instance(name);
     const services::ServiceStatus* const service = view.find(name);
     if (service == nullptr) continue;
     if (kind_ == GoalKind::Down && !is_taken_down(*service))
-      return ChangeEnd::overtaken(name, "is up again");
+      return ChangeEnd::superseded(name, "is up again");
     const bool deletes = kind_ == GoalKind::DeleteData &&
                          std::any_of(service->volumes.begin(), service->volumes.end(),
                                      [](const auto& volume) { return volume.state == "deleting"; });
@@ -131,7 +132,7 @@ std::optional<ChangeEnd> ChangeGoal::judge_removal(const ServicesView& view) con
   return complete ? std::optional(ChangeEnd{true}) : std::nullopt;
 }
 
-std::string ChangeGoal::deviation(const services::ServiceStatus* service, Aim& aim) {
+std::string ChangeGoal::deviation(const services::ServiceStatus* service, Target& aim) {
   if (service == nullptr || is_taken_down(*service)) return "was taken down";
   // A failed update is rolled back, which restores the earlier number of instances. That is not
   // another change, so compare the numbers only for `meseta scale` or if the service has not

@@ -17,7 +17,7 @@ struct ChangeEnd {
   bool complete = false;
   std::string message;  // The message for the user. It can be empty if the change is complete.
 
-  [[nodiscard]] static ChangeEnd overtaken(const std::string& service, const std::string& how);
+  [[nodiscard]] static ChangeEnd superseded(const std::string& service, const std::string& how);
 };
 
 class ChangeGoal {
@@ -25,7 +25,7 @@ class ChangeGoal {
   ChangeGoal(const services::Change& change, const std::vector<services::ChangeEffect>& effects);
 
   // Returns how the change has ended according to `view`, or nullopt if it is still in progress.
-  [[nodiscard]] std::optional<ChangeEnd> judge(const ServicesView& view);
+  [[nodiscard]] std::optional<ChangeEnd> evaluate(const ServicesView& view);
   [[nodiscard]] std::vector<const services::ServiceStatus*> subjects_in(
       const ServicesView& view) const;
   // Returns true if the target version of some service was not known and was taken from the first
@@ -33,22 +33,22 @@ class ChangeGoal {
   [[nodiscard]] bool assumes_versions() const { return assumes_versions_; }
 
  private:
-  struct Aim {
+  struct Target {
     // The version that the service must reach, or 0 if it is not known yet.
     std::uint32_t version = 0;
     std::optional<std::uint32_t> instances;
     bool scheduled = false;
-    bool follows = false;  // True if this job runs after a job that has a schedule.
+    bool follows_scheduled = false;  // True if this job runs after a job that has a schedule.
   };
 
-  [[nodiscard]] std::optional<ChangeEnd> judge_removal(const ServicesView& view) const;
+  [[nodiscard]] std::optional<ChangeEnd> evaluate_removal(const ServicesView& view) const;
   // Describes how another change has moved `service` away from `aim`, such as `was scaled to 3`.
   // Returns an empty string if it has not.
-  [[nodiscard]] std::string deviation(const services::ServiceStatus* service, Aim& aim);
+  [[nodiscard]] std::string deviation(const services::ServiceStatus* service, Target& aim);
   [[nodiscard]] bool has_failed(const services::ServiceStatus& service) const;
 
   services::Change::Kind kind_;
-  std::map<std::string, Aim> aims_;
+  std::map<std::string, Target> targets_;
   bool assumes_versions_ = false;
 };
 

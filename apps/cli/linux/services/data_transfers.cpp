@@ -95,7 +95,7 @@ Result<int> export_data(const Flags& flags) {
     auto transfer = FollowedTransfer::find(flags, TransferKind::ExportData, stderr);
     TRY(transfer);
     TRY(transfer->begin({.live = flags.has("live"), .archive = {.old_copy = old_copy}}));
-    interruption.on_signal([remove_draft, call_off = transfer->call_off(flags)] {
+    interruption.on_signal([remove_draft, call_off = transfer->canceller(flags)] {
       remove_draft();
       call_off();
     });
@@ -142,16 +142,16 @@ Result<int> import_data(const Flags& flags) {
   auto transfer = FollowedTransfer::find(flags, TransferKind::ImportData, stdout);
   TRY(transfer);
   if (!flags.has("unpacked-size")) {
-    TRY(source->store());
-    auto contents = source->survey();
-    if (!contents) return FollowedTransfer::missed(contents.error().message);
+    TRY(source->spool());
+    auto contents = source->scan();
+    if (!contents) return FollowedTransfer::report_failure(contents.error().message);
     facts->contents = *std::move(contents);
     if (source->is_pipe()) TRY(transfer->await_export());
   }
   const auto plan = transfer->plan(*facts);
   TRY(plan);
   TRY(transfer->begin({.archive = plan->archive}));
-  interruption.on_signal(transfer->call_off(flags));
+  interruption.on_signal(transfer->canceller(flags));
   for (const std::string& note : plan->notes) complain(without_controls(note));
   const auto agent = transfer->await_agent();
   TRY(agent);

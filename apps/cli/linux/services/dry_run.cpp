@@ -17,7 +17,7 @@ namespace meseta::cli {
 
 namespace {
 
-std::string instances_word(const services::Terms& terms) {
+std::string instances_text(const services::Terms& terms) {
   return terms.everywhere ? "all" : std::to_string(terms.instances);
 }
 
@@ -40,7 +40,7 @@ std::vector<std::string> previewed_differences(const ChangePreview& preview,
   const services::Terms& to = next->terms;
   show("image", old->target.task.image, next->target.task.image);
   show("resources", old->target.task.resources, next->target.task.resources);
-  show("instances", instances_word(from), instances_word(to));
+  show("instances", instances_text(from), instances_text(to));
   show("at_least", std::to_string(from.at_least), std::to_string(to.at_least));
   show("schedule", from.schedule, to.schedule);
   show("time_zone", from.time_zone, to.time_zone);
@@ -70,7 +70,7 @@ std::string previewed_lines(const ChangePreview& preview) {
   return folded_lines(text);
 }
 
-constexpr const char* kUsualSimulationTime = "30s";
+constexpr const char* kDefaultSimulationTime = "30s";
 
 std::vector<Flag> dry_run_flags() {
   return {{.name = "require",
@@ -87,16 +87,17 @@ std::vector<Flag> dry_run_flags() {
            .value = std::string(kDuration),
            .help = "Time limit for the simulation in a dry run.",
            .range = "0s to 1h",
-           .standard = kUsualSimulationTime}};
+           .standard = kDefaultSimulationTime}};
 }
 
 using RequiredAnswer = DryRunReport::Answer DryRunReport::*;
 
 Result<std::vector<RequiredAnswer>> required_answers(const Flags& flags) {
-  const std::map<std::string, RequiredAnswer> known{{"fit", &DryRunReport::fits},
-                                                    {"no-preemption", &DryRunReport::spares},
-                                                    {"survival", &DryRunReport::survives},
-                                                    {"full-view", &DryRunReport::sees_all}};
+  const std::map<std::string, RequiredAnswer> known{
+      {"fit", &DryRunReport::fits},
+      {"no-preemption", &DryRunReport::avoids_preemption},
+      {"survival", &DryRunReport::survives},
+      {"full-view", &DryRunReport::has_full_view}};
   std::vector<RequiredAnswer> all{&DryRunReport::fits};
   std::istringstream names(flags.get("require").value_or("fit") + ",");
   for (std::string name; std::getline(names, name, ',');) {
@@ -114,7 +115,7 @@ Result<DryRunReport> simulate_change(const Flags& flags, SchedulerLink& link,
                     ? MasterQuery::of(flags)
                     : MasterQuery::of(flags, preview.masters);
   TRY(master);
-  const auto view = link.look(Detail::Brief, "");
+  const auto view = link.fetch_view(Detail::Brief, "");
   // A state folder that does not exist yet has no masters and no view, which is not an error.
   if (!preview.masters.empty()) TRY(view);
   change.state = *preview.after;
@@ -155,11 +156,11 @@ Result<void> check_dry_run_flags(const Flags& flags) {
   return {};
 }
 
-Result<int> dry_run(const Flags& flags, SchedulerLink& link, const AskedChange& asked) {
+Result<int> dry_run(const Flags& flags, SchedulerLink& link, const RequestedChange& asked) {
   const auto required = required_answers(flags);
   TRY(required);
   const auto time_max =
-      duration_in(flags, "simulation-timeout", kUsualSimulationTime, {"0s", "1h"});
+      duration_in(flags, "simulation-timeout", kDefaultSimulationTime, {"0s", "1h"});
   TRY(time_max);
   auto preview = link.preview(asked);
   TRY(preview);

@@ -12,6 +12,6 @@ namespace meseta::cli {
 
 // Previews and simulates the change `asked`, prints the report, and returns the exit status.
 [[nodiscard]] Result<int> dry_run(const Flags& flags, SchedulerLink& link,
-                                  const AskedChange& asked);
+                                  const RequestedChange& asked);
 
 }  // namespace meseta::cli

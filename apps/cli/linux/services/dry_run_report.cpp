@@ -44,9 +44,9 @@ void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunRepor
 void report_victims(const std::vector<std::string>& victims, DryRunReport& to) {
   const bool known = to.fits != DryRunAnswer::Unknown;
   std::string word = known ? "nothing" : "unknown";
-  if (known) to.spares = DryRunAnswer::Yes;
+  if (known) to.avoids_preemption = DryRunAnswer::Yes;
   if (!victims.empty()) {
-    to.spares = DryRunAnswer::No;
+    to.avoids_preemption = DryRunAnswer::No;
     word = (known ? "" : "at least ") + counted(victims.size(), "task");
   }
   to.text += findings_text("Preempts: " + word, victims);
@@ -87,23 +87,23 @@ void report_losses(const planning::DomainLosses& losses, DryRunReport& to) {
 DryRunReport report_of(const planning::DryRun& dry_run, const planning::ClusterImage& cluster) {
   std::size_t tasks = 0;
   for (const planning::ImageAgent& agent : cluster.agents) tasks += agent.registration.tasks.size();
-  DryRunReport made{.text = "Simulated on " + counted(cluster.agents.size(), "agent") + " with " +
-                            counted(tasks, "task") + ".\n"};
-  report_fit(dry_run, cluster.hides_victims, made);
-  report_victims(dry_run.victims, made);
-  report_losses(dry_run.losses, made);
-  if (!dry_run.warnings.empty()) made.text += findings_text("Warnings:", dry_run.warnings);
-  for (const std::string& gap : cluster.gaps) made.text += findings_text("Left out: " + gap);
+  DryRunReport report{.text = "Simulated on " + counted(cluster.agents.size(), "agent") + " with " +
+                              counted(tasks, "task") + ".\n"};
+  report_fit(dry_run, cluster.hides_victims, report);
+  report_victims(dry_run.victims, report);
+  report_losses(dry_run.losses, report);
+  if (!dry_run.warnings.empty()) report.text += findings_text("Warnings:", dry_run.warnings);
+  for (const std::string& gap : cluster.gaps) report.text += findings_text("Left out: " + gap);
   if (dry_run.lacks_abilities)
-    made.text += findings_text(
+    report.text += findings_text(
         "Left out: whether agents can run these services, which agents older than 0.4.0 do not "
         "report");
-  if (cluster.gaps.empty() && !dry_run.lacks_abilities) made.sees_all = DryRunAnswer::Yes;
-  made.text +=
+  if (cluster.gaps.empty() && !dry_run.lacks_abilities) report.has_full_view = DryRunAnswer::Yes;
+  report.text +=
       "Assumed: programs start and work, jobs finish, canaries are promoted, other frameworks "
       "launch nothing";
-  made.text += dry_run.victims.empty() ? ".\n" : " and set no away_max.\n";
-  return made;
+  report.text += dry_run.victims.empty() ? ".\n" : " and set no away_max.\n";
+  return report;
 }
 
 }  // namespace meseta::cli

@@ -15,9 +15,9 @@ struct DryRunReport {
   std::string text;
   Answer fits = Answer::Unknown;
   // Whether the change can be applied without preempting any task.
-  Answer spares = Answer::Unknown;
+  Answer avoids_preemption = Answer::Unknown;
   Answer survives = Answer::Unknown;
-  Answer sees_all = Answer::Unknown;
+  Answer has_full_view = Answer::Unknown;
 };
 
 [[nodiscard]] DryRunReport report_of(const planning::DryRun& dry_run,

@@ -15,20 +15,20 @@ namespace meseta::cli {
 
 namespace {
 
-ComposeChoice choice_alone(const Flags& flags) {
+ComposeChoice single_file_choice(const Flags& flags) {
   ComposeChoice choice = compose_choice_in(flags);
-  choice.alone = true;
+  choice.single_file = true;
   return choice;
 }
 
-// `alone` is the Compose file read without override files. Returns the namespace in which its
+// `single_file` is the Compose file read without override files. Returns the namespace in which its
 // services may have been deployed that way, or an empty string if there is none.
 Result<std::string> space_of_earlier_reading(const Flags& flags, const services::Stack& alone) {
   for (const std::string& space : {alone.space, alone.earlier_space}) {
     if (space.empty()) continue;
     const auto link = link_to_space(flags, space);
     if (!link) continue;
-    const auto view = (*link)->look(Detail::Brief, "");
+    const auto view = (*link)->fetch_view(Detail::Brief, "");
     TRY(view);
     const auto is_there = [&](const services::ServiceSpec& spec) {
       const services::ServiceStatus* const service = view->find(spec.name);
@@ -62,10 +62,10 @@ std::string lost_mount(const services::Service& before, const services::Service&
 
 // Fails unless the file `read` can update the services in the namespace `space` while all of them
 // keep their current data.
-Result<void> check_stays_on_data(const Flags& flags, const Result<StackFile>& read,
-                                 const std::string& space) {
+Result<void> check_keeps_data(const Flags& flags, const Result<StackFile>& read,
+                              const std::string& space) {
   TRY(read);
-  if (!read->obstacles.empty()) return refuse(read->obstacles.front());
+  if (!read->problems.empty()) return refuse(read->problems.front());
   StackFile file = *read;
   TRY(fit_to_cluster(flags, file));
   if (file.stack.space != space)
@@ -74,7 +74,7 @@ Result<void> check_stays_on_data(const Flags& flags, const Result<StackFile>& re
   TRY(link);
   const auto preview = (*link)->preview(change_of_file(file));
   TRY(preview);
-  if (const auto left = obstacles_without_cure(file, preview->after); !left.empty())
+  if (const auto left = remaining_problems(file, preview->after); !left.empty())
     return refuse(left.front());
   if (!preview->left_behind.empty()) return refuse(preview->left_behind.front());
   if (!preview->before || !preview->after) return {};
@@ -92,28 +92,28 @@ Result<StackFile> read_file_to_deploy(const Flags& flags, ServicesFile file) {
   auto text = read_named_file(file.name);
   TRY(text);
   file.text = *std::move(text);
-  auto whole = read_with_obstacles(file, compose_choice_in(flags));
-  if (whole && whole->further_inputs.empty()) return without_obstacles(std::move(whole));
-  auto alone = read_with_obstacles(file, choice_alone(flags));
-  if (!alone || !alone->obstacles.empty() || alone->compose_text.empty() ||
+  auto whole = read_with_problems(file, compose_choice_in(flags));
+  if (whole && whole->further_inputs.empty()) return without_problems(std::move(whole));
+  auto alone = read_with_problems(file, single_file_choice(flags));
+  if (!alone || !alone->problems.empty() || alone->compose_text.empty() ||
       (!whole && alone->further_inputs.empty()))
-    return without_obstacles(std::move(whole));
+    return without_problems(std::move(whole));
   const auto found = space_of_earlier_reading(flags, alone->stack);
-  if (!found && whole && whole->obstacles.empty()) TRY(found);
+  if (!found && whole && whole->problems.empty()) TRY(found);
   const std::string space = found.value_or("");
-  if (space.empty()) return without_obstacles(std::move(whole));
+  if (space.empty()) return without_problems(std::move(whole));
   const std::string inputs = join_texts((whole ? whole : alone)->further_inputs, ", ");
-  const auto stays = check_stays_on_data(flags, whole, space);
-  if (stays) {
+  const auto keeps_data = check_keeps_data(flags, whole, space);
+  if (keeps_data) {
     complain(without_controls(file.name + ": an earlier release left out " + inputs +
                               ", which this update applies"));
   }
   // If the file alone does not match the deployment either, use the merged files. The deployment
   // may have been made from them, for example with `docker compose config`.
-  if (stays || !check_stays_on_data(flags, alone, space))
-    return without_obstacles(std::move(whole));
+  if (keeps_data || !check_keeps_data(flags, alone, space))
+    return without_problems(std::move(whole));
   complain(without_controls("warning: " + file.name + " is deployed without " + inputs +
-                            ", as in an earlier release, because: " + stays.error().message));
+                            ", as in an earlier release, because: " + keeps_data.error().message));
   return alone;
 }
 
@@ -131,7 +131,7 @@ Result<services::Stack> read_file_to_take_down(const Flags& flags, ServicesFile 
   };
   auto whole = read(compose_choice_in(flags));
   if (whole && !has_further_inputs) return whole;
-  auto alone = read(choice_alone(flags));
+  auto alone = read(single_file_choice(flags));
   const bool is_same_project =
       whole && alone && whole->space == alone->space && whole->project.name == alone->project.name;
   if (!alone || is_same_project) return whole;

@@ -28,7 +28,7 @@ namespace {
 
 // If a signal ends the command, the exit status is this value plus the signal number, as in a
 // shell.
-constexpr int kAfterSignal = 128;
+constexpr int kSignalStatusBase = 128;
 
 CommandLine exec_line() {
   return {
@@ -204,13 +204,13 @@ Result<int> run_session(const Flags& flags) {
 int exec(const Flags& flags) {
   const Result<int> status = run_session(flags);
   if (!status) return bad_input(status.error().message);
-  return WIFSIGNALED(*status) ? kAfterSignal + WTERMSIG(*status) : WEXITSTATUS(*status);
+  return WIFSIGNALED(*status) ? kSignalStatusBase + WTERMSIG(*status) : WEXITSTATUS(*status);
 }
 
 }  // namespace
 
 Command exec_command() {
-  static const CommandLine kLine = MasterQuery::connected(exec_line());
+  static const CommandLine kLine = MasterQuery::with_connection_flags(exec_line());
   return {Purpose::RunTasks, &kLine, exec};
 }
 

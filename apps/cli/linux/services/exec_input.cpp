@@ -52,11 +52,11 @@ api::ProcessIo ExecInput::read_stdin() {
   ended_ = size <= 0;
   if (!ended_) {
     io.data.assign(part.data(), static_cast<std::size_t>(size));
-    in_line_ = io.data.back() != '\n';
+    is_mid_line_ = io.data.back() != '\n';
   } else if (options_.terminal) {
     // Signal the end of input with Ctrl-D. It means end of file only at the start of a line, so
     // send it twice in the middle of a line.
-    io.data.assign(in_line_ ? 2 : 1, '\x04');
+    io.data.assign(is_mid_line_ ? 2 : 1, '\x04');
   }
   return io;
 }

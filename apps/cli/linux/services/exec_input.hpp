@@ -32,8 +32,8 @@ class ExecInput {
   Options options_;
   Descriptor resized_;
   Descriptor stopped_;
-  bool ended_ = false;    // True once stdin has reached its end.
-  bool in_line_ = false;  // True if the last byte read from stdin was not a newline.
+  bool ended_ = false;        // True once stdin has reached its end.
+  bool is_mid_line_ = false;  // True if the last byte read from stdin was not a newline.
 };
 
 }  // namespace meseta::cli

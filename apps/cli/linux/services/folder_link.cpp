@@ -36,7 +36,7 @@ class FolderLink final : public SchedulerLink {
   FolderLink(Result<StateFolder> folder, SchedulerStart start)
       : folder_(std::move(folder)), start_(std::move(start)) {}
 
-  std::string shown() override {
+  std::string description() override {
     return "the cluster at " + stored().value_or(StoredServices()).framework.masters;
   }
 
@@ -47,7 +47,7 @@ class FolderLink final : public SchedulerLink {
     return MasterQuery::of(flags, report->framework.masters);
   }
 
-  Result<ServicesView> look(Detail, const std::string& service) override {
+  Result<ServicesView> fetch_view(Detail, const std::string& service) override {
     auto view = read();
     TRY(view);
     if (view->abandoned && !view->services.empty()) {
@@ -69,14 +69,14 @@ class FolderLink final : public SchedulerLink {
     return view;
   }
 
-  [[nodiscard]] bool takes_digests() const override {
+  [[nodiscard]] bool accepts_digests() const override {
     return !folder_ || !folder_->has_older_scheduler();
   }
 
-  Result<PresentImages> images(const AskedChange& asked) override {
+  Result<CurrentImages> images(const RequestedChange& asked) override {
     const auto present = stored();
     TRY(present);
-    PresentImages all;
+    CurrentImages all;
     for (const services::Service& service : present->state.services) {
       const services::Version& target = service.target;
       all[service.name] = {
@@ -88,7 +88,7 @@ class FolderLink final : public SchedulerLink {
     return all;
   }
 
-  Result<ChangePreview> preview(const AskedChange& asked) override {
+  Result<ChangePreview> preview(const RequestedChange& asked) override {
     const auto present = stored();
     TRY(present);
     services::State after = present->state;
@@ -108,7 +108,7 @@ class FolderLink final : public SchedulerLink {
     return preview;
   }
 
-  Result<StoredChange> submit(const AskedChange& asked) override {
+  Result<StoredChange> submit(const RequestedChange& asked) override {
     TRY(folder_);
     if (!start_ && !folder_->has_scheduler()) {
       return refuse("no scheduler runs in " + folder_->path() + "; start it with `meseta up -d`");
@@ -126,7 +126,7 @@ class FolderLink final : public SchedulerLink {
     const auto id = folder_->submit(request);
     TRY(id);
     if (start_ && !folder_->has_scheduler()) TRY(start_(*id));
-    seen_ = planning::Stopwatch();
+    since_last_seen_ = planning::Stopwatch();
     return await_answer(*id);
   }
 
@@ -141,7 +141,7 @@ class FolderLink final : public SchedulerLink {
     TRY(report);
     const bool runs = folder_->has_scheduler();
     return ServicesView{.framework_id = report->framework.id,
-                        .listed = report->listings_current,
+                        .listings_current = report->listings_current,
                         .ending = report->services.empty() &&
                                   (!report->framework.id.empty() || (report->exiting && runs)),
                         .abandoned = !runs,
@@ -168,13 +168,13 @@ class FolderLink final : public SchedulerLink {
   // Returns true if a scheduler runs, or ran within the last kTakeoverTimeout. The delay allows for
   // a scheduler that is starting or restarting.
   bool scheduler_runs() {
-    if (folder_->has_scheduler()) seen_ = planning::Stopwatch();
-    return seen_.elapsed() < kTakeoverTimeout;
+    if (folder_->has_scheduler()) since_last_seen_ = planning::Stopwatch();
+    return since_last_seen_.elapsed() < kTakeoverTimeout;
   }
 
   Result<StateFolder> folder_;
   SchedulerStart start_;
-  planning::Stopwatch seen_;
+  planning::Stopwatch since_last_seen_;
   bool watches_ = false;
 };
 

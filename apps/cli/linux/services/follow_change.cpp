@@ -15,16 +15,16 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr const char* kUsualWait = "10m";
+constexpr const char* kDefaultWait = "10m";
 
 // Checks that the running services really match the file, by confirming that submitting the file
 // again would change nothing. Returns `end` if so, and otherwise a failure.
-ChangeEnd confirmed_end(SchedulerLink& link, const AskedChange& asked, ChangeEnd end) {
+ChangeEnd confirmed_end(SchedulerLink& link, const RequestedChange& asked, ChangeEnd end) {
   const auto preview = link.preview(asked);
   if (!preview)
     return {false, "cannot confirm that the change is still in effect: " + preview.error().message};
   for (const auto& [name, keys] : preview->keys) {
-    if (!keys.empty()) return ChangeEnd::overtaken(name, "differs in " + join_texts(keys, ", "));
+    if (!keys.empty()) return ChangeEnd::superseded(name, "differs in " + join_texts(keys, ", "));
   }
   return end;
 }
@@ -37,15 +37,15 @@ CommandLine with_wait(CommandLine line) {
                         .help = "Time to wait until the change is complete. With 0s, wait only "
                                 "until the scheduler has stored it.",
                         .range = "0s to 7d",
-                        .standard = kUsualWait});
+                        .standard = kDefaultWait});
   return line;
 }
 
 Result<Duration> wait_in(const Flags& flags) {
-  return duration_in(flags, "wait", kUsualWait, {"0s", "7d"});
+  return duration_in(flags, "wait", kDefaultWait, {"0s", "7d"});
 }
 
-Result<int> follow_change(SchedulerLink& link, const AskedChange& asked, Duration wait) {
+Result<int> follow_change(SchedulerLink& link, const RequestedChange& asked, Duration wait) {
   const auto answer = link.submit(asked);
   TRY(answer);
   const int printed = print_out(folded_lines(answer->lines), Met);
@@ -62,7 +62,7 @@ Result<int> follow_change(SchedulerLink& link, const AskedChange& asked, Duratio
     }
     for (const std::string& line : warnings.next(goal.subjects_in(*view)))
       complain(without_controls(line));
-    std::optional<ChangeEnd> end = goal.judge(*view);
+    std::optional<ChangeEnd> end = goal.evaluate(*view);
     if (end && end->complete && goal.assumes_versions() && !asked.change.stack.services.empty()) {
       end = confirmed_end(link, asked, *end);
     }
@@ -71,9 +71,9 @@ Result<int> follow_change(SchedulerLink& link, const AskedChange& asked, Duratio
     if (!end && watch.elapsed() >= wait) {
       end = {false, "not complete within --wait; the scheduler continues, see `meseta ps`"};
     }
-    const std::string news =
+    const std::string new_lines =
         progress.next(goal.subjects_in(*view), watch.elapsed(), end.has_value());
-    if (print_out(news, Met) != Met) return BadInput;
+    if (print_out(new_lines, Met) != Met) return BadInput;
     if (!end) continue;
     if (!end->message.empty()) complain(without_controls(end->message));
     return end->complete ? Met : Missed;

@@ -12,7 +12,7 @@ namespace meseta::cli {
 // Submits the change, and prints the scheduler's answer and then the progress. Returns the exit
 // status, which is Missed if the change failed, was superseded by another change, or did not
 // complete within `wait`.
-[[nodiscard]] Result<int> follow_change(SchedulerLink& link, const AskedChange& asked,
+[[nodiscard]] Result<int> follow_change(SchedulerLink& link, const RequestedChange& asked,
                                         Duration wait);
 
 }  // namespace meseta::cli

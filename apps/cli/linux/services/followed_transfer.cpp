@@ -16,7 +16,7 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kProbePause{100};
-constexpr Duration kExportEndPatience = seconds(10);
+constexpr Duration kExportEndTimeout = seconds(10);
 
 bool is_in_place(const services::VolumeStatus& volume) {
   return volume.state == "used" || volume.state == "kept";
@@ -26,53 +26,53 @@ bool is_in_place(const services::VolumeStatus& volume) {
 
 Result<FollowedTransfer> FollowedTransfer::find(const Flags& flags, TransferKind kind,
                                                 std::FILE* out) {
-  FollowedTransfer made;
-  made.out_ = out;
-  made.kind_ = kind;
+  FollowedTransfer transfer;
+  transfer.out_ = out;
+  transfer.kind_ = kind;
   const auto wait = duration_in(flags, "wait", kTransferWait,
                                 {kind == TransferKind::MoveData ? "0s" : "1s", "7d"});
   TRY(wait);
-  made.wait_ = *wait;
-  made.name_ = flags.argument();
+  transfer.wait_ = *wait;
+  transfer.name_ = flags.argument();
   if (const auto text = flags.get("index")) {
     const auto index = parse_number("--index", *text, 0, services::kInstancesMax - 1);
     TRY(index);
-    made.index_ = static_cast<std::uint32_t>(*index);
+    transfer.index_ = static_cast<std::uint32_t>(*index);
   }
   const bool may_name_volume = kind == TransferKind::ImportData && !flags.has("volume");
-  auto link = chosen_scheduler(flags, {.services = {made.name_}, .changes = true});
+  auto link = chosen_scheduler(flags, {.services = {transfer.name_}, .changes = true});
   if (!link && may_name_volume) {
     if (auto other = chosen_scheduler(flags, {.changes = true})) link.swap(other);
   }
   TRY(link);
-  made.link_ = *std::move(link);
-  if (made.link_->own_masters() == nullptr)
+  transfer.link_ = *std::move(link);
+  if (transfer.link_->own_masters() == nullptr)
     return refuse(
         "data can be copied only in a namespace; name one with --namespace, or see `meseta "
         "handover`");
   if (may_name_volume) {
-    const auto all = made.link_->look(Detail::Brief, "");
+    const auto all = transfer.link_->fetch_view(Detail::Brief, "");
     TRY(all);
-    const auto keeper = keeper_of_volume(all->services, made.name_);
+    const auto keeper = owner_of_volume(all->services, transfer.name_);
     TRY(keeper);
-    if (!keeper->empty()) made.volume_name_ = std::exchange(made.name_, *keeper);
+    if (!keeper->empty()) transfer.volume_name_ = std::exchange(transfer.name_, *keeper);
   }
-  TRY(made.look_before());
-  return made;
+  TRY(transfer.read_initial_status());
+  return transfer;
 }
 
 Result<void> FollowedTransfer::await_export() {
   const planning::Stopwatch watch;
-  TRY(look_before());
-  while (service_.transfers && watch.elapsed() < kExportEndPatience) {
+  TRY(read_initial_status());
+  while (service_.transfers && watch.elapsed() < kExportEndTimeout) {
     std::this_thread::sleep_for(kProbePause);
-    TRY(look_before());
+    TRY(read_initial_status());
   }
   return {};
 }
 
 Result<ImportPlan> FollowedTransfer::plan(ImportFacts facts) {
-  TRY(look_before());
+  TRY(read_initial_status());
   const auto is_other = [&](const services::VolumeStatus& one) {
     return is_in_place(one) && one.index != before_.index && !index_;
   };
@@ -97,13 +97,13 @@ Result<void> FollowedTransfer::begin(services::Change::Subject subject) {
   const bool moves = kind_ == TransferKind::MoveData;
   // Skip the check for a move that joins or cancels a running transfer.
   if (!moves || (!service_.transfers && subject.to != before_.hostname))
-    TRY(check_agent_is_there());
+    TRY(check_agent_reachable());
   if (!moves) subject.key = accounts::hash_of(secret_ = new_secret());
   replaces_ = kind_ != TransferKind::ExportData && subject.to != before_.hostname;
   watch_ = {};
   const auto answer = link_->submit({{.kind = kind_, .subjects = {subject}}});
   TRY(answer);
-  say(answer->lines);
+  print(answer->lines);
   to_ = subject.to;
   live_ = subject.live || !old_copy.empty();
   joins_ = service_.transfers &&
@@ -121,7 +121,7 @@ Result<std::optional<HttpClient>> FollowedTransfer::await_agent() {
       if (!is_connected(known.entry)) continue;
       const auto client = client_of(masters, known);
       if (!client) {
-        say(link_->submit({calling_off()}).value_or(StoredChange()).lines);
+        print(link_->submit({cancel_request()}).value_or(StoredChange()).lines);
         return refuse("cannot reach the agent on " + before_.hostname + ": " +
                       client.error().message);
       }
@@ -130,26 +130,26 @@ Result<std::optional<HttpClient>> FollowedTransfer::await_agent() {
       if (answer && answer->status == 204) return std::optional(*client);
       unreachable_ = answer ? "" : answer.error().message;
     }
-    TRY(look(false));
+    TRY(poll(false));
     if (!status_.transfers) return std::optional<HttpClient>();
     if (watch_.elapsed() < wait_) continue;
-    say(link_->submit({calling_off()}).value_or(StoredChange()).lines);
+    print(link_->submit({cancel_request()}).value_or(StoredChange()).lines);
     return std::optional<HttpClient>();
   }
 }
 
 Result<int> FollowedTransfer::await_end(const std::string& broken) {
   if (wait_ == Duration{}) return Met;
-  const auto is_over = [&] {
+  const auto has_ended = [&] {
     const bool starts_no_more =
         status_.state == "failing" || status_.state == "paused" || status_.state == "canary";
     return !status_.transfers &&
            (status_.settled || starts_no_more || live_ || status_.healthy >= healthy_before_ ||
-            (!status_.transfer_failure.empty() && !check_agent_is_there()));
+            (!status_.transfer_failure.empty() && !check_agent_reachable()));
   };
-  TRY(look(false));
-  while (!is_over() && watch_.elapsed() < wait_) TRY(look(true));
-  say(lines_.next({&status_}, watch_.elapsed(), true));
+  TRY(poll(false));
+  while (!has_ended() && watch_.elapsed() < wait_) TRY(poll(true));
+  print(lines_.next({&status_}, watch_.elapsed(), true));
   const auto is_new = [&](const auto& one) {
     return is_in_place(one) && one.index == before_.index && one.id != before_.id;
   };
@@ -158,22 +158,22 @@ Result<int> FollowedTransfer::await_end(const std::string& broken) {
   // command first read the status. This is not a failure.
   const bool has_failed = !status_.transfers && replaces_ && !is_replaced &&
                           !(joins_ && to_.empty() && status_.transfer_failure.empty());
-  if (!broken.empty()) return missed(broken);
+  if (!broken.empty()) return report_failure(broken);
   if (kind_ == TransferKind::ExportData) return Met;
-  if (has_failed) return missed(failure());
-  if (!replaces_ && is_replaced) return missed("it was too late to cancel the move");
-  if (!is_over())
-    return missed("not complete within --wait; the scheduler continues, see `meseta ps`");
+  if (has_failed) return report_failure(failure());
+  if (!replaces_ && is_replaced) return report_failure("it was too late to cancel the move");
+  if (!has_ended())
+    return report_failure("not complete within --wait; the scheduler continues, see `meseta ps`");
   if (replaces_)
     complain(without_controls("the old copy stays on " + before_.hostname +
                               " until `meseta data delete " + name_ + " --old`"));
   return status_.state == "failing"
-             ? missed(name_ + " does not start; see `meseta ps " + name_ + "`")
+             ? report_failure(name_ + " does not start; see `meseta ps " + name_ + "`")
              : Met;
 }
 
-std::function<void()> FollowedTransfer::call_off(const Flags& flags) const {
-  return [&flags, change = calling_off()] {
+std::function<void()> FollowedTransfer::canceller(const Flags& flags) const {
+  return [&flags, change = cancel_request()] {
     const auto link =
         chosen_scheduler(flags, {.services = {change.subjects.front().name}, .changes = true});
     if (link) std::fputs((*link)->submit({change}).value_or(StoredChange()).lines.c_str(), stderr);
@@ -189,14 +189,14 @@ std::string FollowedTransfer::failure() const {
                                           : status_.transfer_failure;
 }
 
-int FollowedTransfer::missed(const std::string& why) {
+int FollowedTransfer::report_failure(const std::string& why) {
   complain(without_controls(why));
   return Missed;
 }
 
 // Reads the service's status and records it as the state before the transfer.
-Result<void> FollowedTransfer::look_before() {
-  const auto view = link_->look(Detail::Brief, name_);
+Result<void> FollowedTransfer::read_initial_status() {
+  const auto view = link_->fetch_view(Detail::Brief, name_);
   TRY(view);
   for (const services::ServiceStatus& service : view->services) {
     service_ = service;
@@ -211,7 +211,7 @@ Result<void> FollowedTransfer::look_before() {
 
 // Returns the change that cancels a transfer of any kind. It is a move to the agent that already
 // has the volume.
-services::Change FollowedTransfer::calling_off() const {
+services::Change FollowedTransfer::cancel_request() const {
   const auto own = std::ranges::find_if(service_.volumes, [&](const auto& one) {
     return is_in_place(one) && one.index == before_.index;
   });
@@ -223,7 +223,7 @@ services::Change FollowedTransfer::calling_off() const {
 // Fails if the agent that has the volume is unreachable or unknown. An agent that is only
 // disconnected, or that has yet to reregister with a new leader, is accepted, because the scheduler
 // waits some time for such an agent.
-Result<void> FollowedTransfer::check_agent_is_there() const {
+Result<void> FollowedTransfer::check_agent_reachable() const {
   if (before_.hostname.empty()) return {};
   MasterQuery masters = link_->own_masters()->copy();
   const auto page = page_of_agents(masters, before_.hostname);
@@ -269,20 +269,20 @@ Result<HttpClient> FollowedTransfer::client_of(MasterQuery& masters,
   return client;
 }
 
-Result<void> FollowedTransfer::look(bool waits) {
-  const auto view = waits ? link_->watch() : link_->look(Detail::Brief, name_);
+Result<void> FollowedTransfer::poll(bool waits) {
+  const auto view = waits ? link_->watch() : link_->fetch_view(Detail::Brief, name_);
   // Ignore a failed request, because the next leader continues the transfer.
   if (!view && !waits) return {};
   TRY(view);
-  if (view->silent) return {};
+  if (view->unanswered) return {};
   const services::ServiceStatus* const service = view->find(name_);
   if (service == nullptr) return refuse("'" + name_ + "' no longer exists; see `meseta ps`");
   status_ = *service;
-  say(lines_.next({&status_}, watch_.elapsed(), false));
+  print(lines_.next({&status_}, watch_.elapsed(), false));
   return {};
 }
 
-void FollowedTransfer::say(const std::string& text) const {
+void FollowedTransfer::print(const std::string& text) const {
   std::fputs(text.c_str(), out_);
   std::fflush(out_);
 }

@@ -45,19 +45,19 @@ class FollowedTransfer {
   // Returns a function that cancels the transfer, so that the instance need not wait until the
   // scheduler notices that the client is gone. The function opens its own connection to the
   // scheduler.
-  [[nodiscard]] std::function<void()> call_off(const Flags& flags) const;
+  [[nodiscard]] std::function<void()> canceller(const Flags& flags) const;
   [[nodiscard]] std::string failure() const;
-  static int missed(const std::string& why);
+  static int report_failure(const std::string& why);
 
  private:
-  [[nodiscard]] Result<void> look_before();
-  [[nodiscard]] services::Change calling_off() const;
-  [[nodiscard]] Result<void> check_agent_is_there() const;
+  [[nodiscard]] Result<void> read_initial_status();
+  [[nodiscard]] services::Change cancel_request() const;
+  [[nodiscard]] Result<void> check_agent_reachable() const;
   [[nodiscard]] std::uint64_t used_bytes() const;
   [[nodiscard]] std::string hostname_in(const std::string& name) const;
   [[nodiscard]] Result<HttpClient> client_of(MasterQuery& masters, const KnownAgent& agent) const;
-  [[nodiscard]] Result<void> look(bool waits);
-  void say(const std::string& text) const;
+  [[nodiscard]] Result<void> poll(bool waits);
+  void print(const std::string& text) const;
 
   std::unique_ptr<SchedulerLink> link_;
   std::FILE* out_ = stdout;

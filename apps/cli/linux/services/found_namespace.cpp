@@ -120,9 +120,9 @@ std::optional<NamespaceClient> find_other_namespace(const Flags& flags,
     return std::nullopt;
   const OtherNamespaces others = other_namespaces(search_at(*master, asking, sought));
   if (!others.hint.empty()) complain(without_controls(others.hint));
-  if (others.taken.empty()) return std::nullopt;
-  mention_found_namespace(*master, others.taken);
-  return NamespaceClient(*std::move(master), others.taken);
+  if (others.chosen.empty()) return std::nullopt;
+  mention_found_namespace(*master, others.chosen);
+  return NamespaceClient(*std::move(master), others.chosen);
 }
 
 void mention_found_namespace(const MasterQuery& master, const std::string& space) {

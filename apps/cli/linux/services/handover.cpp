@@ -19,7 +19,7 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr const char* kUsualHandoverWait = "10s";
+constexpr const char* kDefaultHandoverWait = "10s";
 
 const CommandLine kHandoverLine{
     .command = "handover",
@@ -38,7 +38,7 @@ const CommandLine kHandoverLine{
                .help = "Time to wait until the folder's schedulers have ended. A scheduler that "
                        "keeps running cannot change anything.",
                .range = "0s to 7d",
-               .standard = kUsualHandoverWait},
+               .standard = kDefaultHandoverWait},
               {.name = "undo",
                .help = "Cancel an unfinished handover, so that `meseta up` can use the folder "
                        "again. Refused if the cluster has already taken over the services."}}};
@@ -96,7 +96,7 @@ Result<std::string> move_services(const HandoverFolder& folder, NamespaceClient&
 }
 
 Result<std::string> hand_over(Flags flags) {
-  const auto wait = duration_in(flags, "wait", kUsualHandoverWait, {"0s", "7d"});
+  const auto wait = duration_in(flags, "wait", kDefaultHandoverWait, {"0s", "7d"});
   TRY(wait);
   const auto folder = state_folder_in(flags).and_then(HandoverFolder::lock);
   TRY(folder);
@@ -139,7 +139,8 @@ int handover(const Flags& flags) {
 }  // namespace
 
 Command handover_command() {
-  static const CommandLine kLine = MasterQuery::connected(with_state_folder(kHandoverLine));
+  static const CommandLine kLine =
+      MasterQuery::with_connection_flags(with_state_folder(kHandoverLine));
   return {Purpose::Services, &kLine, handover};
 }
 

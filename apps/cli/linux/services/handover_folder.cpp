@@ -24,7 +24,7 @@ constexpr const char* kHandedOverLine = "meseta services of a namespace\n";
 constexpr const char* kStateFence = "/state.new/";
 constexpr std::chrono::milliseconds kSchedulersEndPause{50};
 
-Result<void> about_folder(const std::string& path, const Result<void>& result) {
+Result<void> with_path_in_error(const std::string& path, const Result<void>& result) {
   return result ? result : refuse(path + ": " + result.error().message);
 }
 
@@ -69,15 +69,15 @@ Result<void> HandoverFolder::freeze() const {
     mkdir(copy.c_str(), S_IRWXU);
     const auto bytes = read_file(path() + "/state");
     if (!bytes) return refuse(path() + "/state: " + strerror(errno));
-    TRY(about_folder(copy, write_durably(copy + "/state", *bytes)));
-    TRY(about_folder(copy, rename_durably(copy, path() + kLeavingState)));
+    TRY(with_path_in_error(copy, write_durably(copy + "/state", *bytes)));
+    TRY(with_path_in_error(copy, rename_durably(copy, path() + kLeavingState)));
   }
   return {};
 }
 
 Result<void> HandoverFolder::seal() const {
-  TRY(about_folder(path(), write_durably(path() + "/state.gone", kHandedOverLine)));
-  return about_folder(path(), rename_durably(path() + "/state.gone", path() + "/state"));
+  TRY(with_path_in_error(path(), write_durably(path() + "/state.gone", kHandedOverLine)));
+  return with_path_in_error(path(), rename_durably(path() + "/state.gone", path() + "/state"));
 }
 
 // Submits an empty request. A scheduler must store its answer to each request, which fails after
@@ -94,8 +94,8 @@ bool HandoverFolder::end_schedulers(Duration wait) const {
 }
 
 Result<void> HandoverFolder::finish(const HandoverMark& mark) const {
-  TRY(about_folder(path(), write_handover_mark(path(), mark)));
-  TRY(about_folder(path(), write_durably(path() + "/report", kHandedOverLine)));
+  TRY(with_path_in_error(path(), write_handover_mark(path(), mark)));
+  TRY(with_path_in_error(path(), write_durably(path() + "/report", kHandedOverLine)));
   std::error_code error;
   std::filesystem::remove_all(path() + kLeavingState, error);
   return error ? refuse(path() + kLeavingState + ": " + error.message()) : Result<void>();
@@ -104,9 +104,9 @@ Result<void> HandoverFolder::finish(const HandoverMark& mark) const {
 Result<void> HandoverFolder::thaw() const {
   const std::string copy = path() + kLeavingState;
   if (const auto bytes = read_file(copy + "/state")) {
-    TRY(about_folder(path(), write_durably(path() + "/state.gone", *bytes)));
-    TRY(about_folder(path(), rename_durably(path() + "/state.gone", path() + "/state")));
-    TRY(about_folder(copy, rename_durably(copy, copy + ".new")));
+    TRY(with_path_in_error(path(), write_durably(path() + "/state.gone", *bytes)));
+    TRY(with_path_in_error(path(), rename_durably(path() + "/state.gone", path() + "/state")));
+    TRY(with_path_in_error(copy, rename_durably(copy, copy + ".new")));
   }
   std::error_code error;
   std::filesystem::remove_all(copy + ".new", error);

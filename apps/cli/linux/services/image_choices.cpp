@@ -24,7 +24,7 @@ constexpr Duration kLookupTimeout = seconds(15);
 // The timeout for looking up a digest that is only reported to the user and not deployed.
 constexpr Duration kHintTimeout = seconds(1);
 
-std::vector<ChosenImage> images_of(const services::Change& change, const PresentImages& present) {
+std::vector<ChosenImage> images_of(const services::Change& change, const CurrentImages& present) {
   std::vector<ChosenImage> images;
   for (const auto& spec : change.stack.services) images.push_back({spec.name, spec.task.image});
   for (const auto& subject : change.subjects) {
@@ -44,7 +44,7 @@ std::string registry_named_by(const std::string& name) {
   return !image || image->registry == none ? "" : image->registry;
 }
 
-bool pulls_only_if_missing(const Flags& flags, const PresentImage& present) {
+bool pulls_only_if_missing(const Flags& flags, const CurrentImage& present) {
   if (flags.has("pull")) return flags.get("pull") == "missing";
   return present.only_if_missing && !has_digest(present.name);
 }
@@ -77,19 +77,20 @@ std::map<std::string, Result<std::string>> digests_of(const std::set<std::string
 }
 
 void warn_unresolved(const ChosenImage& image, const std::string& why,
-                     const PresentImage& present) {
-  const bool stays = present.name == image.name && !present.digest.empty();
-  complain(without_controls("warning: " + image.service + ": cannot resolve the tag of " +
-                            image.name + " (" + why + "); " +
-                            (stays ? "it keeps its image, which may be old"
-                                   : "each agent pulls it, so instances can differ. For an image "
-                                     "that is in no registry, add --pull missing")));
+                     const CurrentImage& present) {
+  const bool keeps_image = present.name == image.name && !present.digest.empty();
+  complain(
+      without_controls("warning: " + image.service + ": cannot resolve the tag of " + image.name +
+                       " (" + why + "); " +
+                       (keeps_image ? "it keeps its image, which may be old"
+                                    : "each agent pulls it, so instances can differ. For an image "
+                                      "that is in no registry, add --pull missing")));
 }
 
 // Warns about sidecars and steps that use the tag `latest`, because only the main program's image
 // is pinned to a digest. Other tags get no warning, because they rarely change.
 void warn_of_unpinned_companions(const Flags& flags, const services::ServiceSpec& spec,
-                                 const PresentImage& present) {
+                                 const CurrentImage& present) {
   if (present.keeps_version || pulls_only_if_missing(flags, present)) return;
   for (const services::Companion* const one : services::companions_of(spec.task)) {
     const auto image = parse_image_reference(one->image, kDockerHub);
@@ -126,13 +127,13 @@ CommandLine with_image_flags(CommandLine line) {
   return line;
 }
 
-Result<void> choose_images(const Flags& flags, SchedulerLink& link, AskedChange& asked) {
+Result<void> choose_images(const Flags& flags, SchedulerLink& link, RequestedChange& asked) {
   if (const auto when = flags.get("pull"); when && when != "always" && when != "missing") {
     return invalid_value("--pull", *when, "always or missing");
   }
   const auto registry = default_registry_in(flags);
   TRY(registry);
-  if (!link.takes_digests()) {
+  if (!link.accepts_digests()) {
     complain(
         "warning: the scheduler runs an older release, which neither resolves tags nor merges "
         "listings; stop it, and run `meseta up -d`");
@@ -146,7 +147,7 @@ Result<void> choose_images(const Flags& flags, SchedulerLink& link, AskedChange&
   std::set<std::string> needed;
   std::set<std::string> hints;
   for (ChosenImage& image : images) {
-    const PresentImage& old = (*present)[image.service];
+    const CurrentImage& old = (*present)[image.service];
     const bool kept = has_digest(image.name) || pulls_only_if_missing(flags, old);
     image.choice.kind = kept ? ChoiceKind::Kept : ChoiceKind::Tag;
     if (kept) continue;
@@ -161,7 +162,7 @@ Result<void> choose_images(const Flags& flags, SchedulerLink& link, AskedChange&
   digests.merge(digests_of(hints, *registry, kHintTimeout));
   for (ChosenImage& image : images) {
     if (image.choice.kind != ChoiceKind::Tag || !digests.contains(image.name)) continue;
-    const PresentImage& old = (*present)[image.service];
+    const CurrentImage& old = (*present)[image.service];
     if (const Result<std::string>& digest = digests.at(image.name)) {
       image.choice = {ChoiceKind::Digest, *digest, registry_named_by(image.name).empty()};
     } else if (!old.keeps_version) {

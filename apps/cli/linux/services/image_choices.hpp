@@ -15,6 +15,6 @@ namespace meseta::cli {
 // Sets `asked.facts.images`, and asks the registries for the digests of tags. Prints a warning for
 // each tag that a new service version uses and that cannot be resolved.
 [[nodiscard]] Result<void> choose_images(const Flags& flags, SchedulerLink& link,
-                                         AskedChange& asked);
+                                         RequestedChange& asked);
 
 }  // namespace meseta::cli

@@ -99,8 +99,8 @@ void note_missing_folders(const services::ServiceStatus& service, const ArchiveC
 
 }  // namespace
 
-Result<std::string> keeper_of_volume(const std::vector<services::ServiceStatus>& services,
-                                     const std::string& argument) {
+Result<std::string> owner_of_volume(const std::vector<services::ServiceStatus>& services,
+                                    const std::string& argument) {
   std::vector<std::string> keepers;
   for (const services::ServiceStatus& one : services) {
     if (one.volumes.empty()) continue;

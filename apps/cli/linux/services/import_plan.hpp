@@ -44,7 +44,7 @@ struct ImportPlan {
 // If `argument` names a Compose volume, returns the service that stores this volume. Returns an
 // empty string if there is no such volume, or if `argument` names a service with data, which takes
 // precedence.
-[[nodiscard]] Result<std::string> keeper_of_volume(
+[[nodiscard]] Result<std::string> owner_of_volume(
     const std::vector<services::ServiceStatus>& services, const std::string& argument);
 
 [[nodiscard]] Result<ImportPlan> plan_import(const services::ServiceStatus& service,

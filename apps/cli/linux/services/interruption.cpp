@@ -27,7 +27,7 @@ Interruption::Interruption() {
 }
 
 Interruption::~Interruption() {
-  is_over_ = true;
+  has_ended_ = true;
   watcher_.join();
 }
 
@@ -39,7 +39,7 @@ void Interruption::on_signal(std::function<void()> clean_up) {
 void Interruption::watch() {
   constexpr timespec kPause{.tv_sec = 0, .tv_nsec = 50'000'000};
   const sigset_t signals = interrupting_signals();
-  while (!is_over_) {
+  while (!has_ended_) {
     const int signal = sigtimedwait(&signals, nullptr, &kPause);
     if (signal < 0) continue;
     pthread_sigmask(SIG_UNBLOCK, &signals, nullptr);

@@ -26,7 +26,7 @@ class Interruption {
 
   std::mutex mutex_;
   std::function<void()> clean_up_;
-  std::atomic<bool> is_over_ = false;
+  std::atomic<bool> has_ended_ = false;
   std::thread watcher_;
 };
 

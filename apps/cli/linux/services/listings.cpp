@@ -62,8 +62,8 @@ class ListingsClient {
     for (;;) {
       const Result<Json> taken = masters_.post("listings", claim());
       if (taken) {
-        take(*taken);
-      } else if (seen_.empty() && !masters_.unanswered() && !masters_.unknown()) {
+        apply_page(*taken);
+      } else if (seen_revision_.empty() && !masters_.unanswered() && !masters_.unknown()) {
         return taken.error();
       }
       const planning::Stopwatch watch;
@@ -84,16 +84,16 @@ class ListingsClient {
     JsonWriter json(body);
     json.open_object();
     json.key("client").text(name_);
-    json.key("seen").text(seen_);
-    json.key("applied").text(is_current() ? seen_ : "");
+    json.key("seen").text(seen_revision_);
+    json.key("applied").text(is_current() ? seen_revision_ : "");
     json.key("problem").text(writer_.problem().substr(0, kListingsProblemMax));
     json.close();
     return body;
   }
 
-  void take(Json page) {
+  void apply_page(Json page) {
     if (const auto addresses = json_at(page, "addresses")) {
-      seen_ = text_in(page, "revision");
+      seen_revision_ = text_in(page, "revision");
       writer_.update(listings_, addresses_from(*addresses));
     }
   }
@@ -101,11 +101,12 @@ class ListingsClient {
   void report(const std::string& problem) {
     if (std::exchange(problem_, problem) != problem && !problem.empty()) {
       log_.write(LogLevel::Warning, "listings_not_current", {{"why", problem}});
-      logged_.clear();
+      logged_revision_.clear();
     }
-    if (problem.empty() && is_current() && std::exchange(logged_, seen_) != seen_) {
+    if (problem.empty() && is_current() &&
+        std::exchange(logged_revision_, seen_revision_) != seen_revision_) {
       log_.write(LogLevel::Info, "listings_current",
-                 {{"namespace", masters_.space()}, {"revision", seen_}});
+                 {{"namespace", masters_.space()}, {"revision", seen_revision_}});
     }
   }
 
@@ -115,14 +116,14 @@ class ListingsClient {
   Reactor reactor_;
   EventLog log_{LogLevel::Info};
   ListingWriter writer_{reactor_, [] {}};
-  std::string seen_;
-  std::string logged_;
+  std::string seen_revision_;
+  std::string logged_revision_;
   std::string problem_;
 };
 
 // Runs `meseta listings`. The secrets and files that the services refer to are not read, so they
 // need not exist on the proxy's machine.
-Result<void> keep_listings(const Flags& flags) {
+Result<void> maintain_listings(const Flags& flags) {
   const std::string& path = flags.argument();
   const auto text = DiskFiles().read(path);
   TRY(text);
@@ -151,13 +152,13 @@ Result<void> keep_listings(const Flags& flags) {
 }
 
 int listings(const Flags& flags) {
-  return bad_input(without_controls(keep_listings(flags).error().message));
+  return bad_input(without_controls(maintain_listings(flags).error().message));
 }
 
 }  // namespace
 
 Command listings_command() {
-  static const CommandLine kLine = MasterQuery::connected(kListingsLine);
+  static const CommandLine kLine = MasterQuery::with_connection_flags(kListingsLine);
   return {Purpose::Services, &kLine, listings};
 }
 

@@ -96,14 +96,14 @@ const services::InstanceEnd* LogChoice::end_of(const std::string& instance) cons
   return found == ends.end() ? nullptr : &*found;
 }
 
-std::set<std::string> LogChoice::present() const {
+std::set<std::string> LogChoice::current_instances() const {
   std::set<std::string> all;
   if (!subject_.status || is_gone_) return all;
   for (const services::InstanceStatus& one : subject_.status->instances) all.insert(one.task);
   return all;
 }
 
-Result<void> LogChoice::recall(const std::string& instance, std::string hostname) {
+Result<void> LogChoice::search_agents(const std::string& instance, std::string hostname) {
   const services::InstanceEnd* const end = end_of(instance);
   if (end != nullptr) hostname = end->hostname;
   auto& tasks = known_[instance];
@@ -154,7 +154,7 @@ void LogChoice::hide_of_run(const std::vector<Launch>& all,
   }
   const bool has_failed = run() == nullptr || !run()->failure.empty();
   const bool only_causes = has_failed && !subject_.index && !causes.empty();
-  const std::set<std::string> running = present();
+  const std::set<std::string> running = current_instances();
   std::size_t ended = 0;
   for (const Launch& one : newest_first) {
     const bool is_hidden = only_causes ? !causes.contains(one.task) || ++ended > kEndedMax
@@ -166,12 +166,12 @@ void LogChoice::hide_of_run(const std::vector<Launch>& all,
            " instances that have ended; name another with --index");
 }
 
-std::vector<ServiceTask> LogChoice::of_run(const std::vector<ServiceTask>& listed) {
+std::vector<ServiceTask> LogChoice::tasks_of_run(const std::vector<ServiceTask>& listed) {
   std::vector<Launch> all = launches();
   if (is_first_) hide_of_run(all, listed);
   std::set<std::string> wanted;
   for (const Launch& one : all) wanted.insert(one.task);
-  const std::set<std::string> running = present();
+  const std::set<std::string> running = current_instances();
   if (run() != nullptr && run()->ended == kTimeMax && !subject_.index) {
     // Add running instances that the journal does not list, which an earlier release launched.
     for (const std::string& instance : running) {
@@ -186,7 +186,8 @@ std::vector<ServiceTask> LogChoice::of_run(const std::vector<ServiceTask>& liste
     if (hidden_.contains(one.task)) continue;
     const bool has_ended = !running.contains(one.task);
     if (has_ended && !known_.contains(one.task)) {
-      if (const auto found = recall(one.task); !found) problems_.push_back(found.error().message);
+      if (const auto found = search_agents(one.task); !found)
+        problems_.push_back(found.error().message);
     }
     if (!known_.contains(one.task)) continue;
     for (auto& [id, task] : known_[one.task]) {
@@ -235,7 +236,7 @@ void LogChoice::hide_of_service(const std::vector<ServiceTask>& listed) {
     const bool matters =
         is_cause || none_runs || status.instances.size() < status.wanted ||
         std::ranges::count(status.journal.counts, end->first, &services::RestartCount::first) > 0;
-    const auto found = matters ? recall(end->task) : Result<void>();
+    const auto found = matters ? search_agents(end->task) : Result<void>();
     if (!found && none_runs) problems_.push_back(found.error().message);
   } else if (latest != listed.end()) {
     if (none_runs || failed.contains(latest->instance)) shown.insert(latest->instance);
@@ -243,8 +244,8 @@ void LogChoice::hide_of_service(const std::vector<ServiceTask>& listed) {
     // The journal does not record instances that the scheduler stopped on purpose, so ask the
     // agents for the latest sandbox.
     const auto last = search_.latest_instance(subject_.name.substr(0, subject_.name.find('.')));
-    if (last && !present().contains(last->first))
-      static_cast<void>(recall(last->first, last->second));
+    if (last && !current_instances().contains(last->first))
+      static_cast<void>(search_agents(last->first, last->second));
   }
   const std::size_t shown_max = shown.size() + (has_window_ ? kEndedMax : 0);
   for (const ServiceTask& task : listed) {
@@ -253,12 +254,12 @@ void LogChoice::hide_of_service(const std::vector<ServiceTask>& listed) {
   }
 }
 
-std::vector<ServiceTask> LogChoice::of_service(std::vector<ServiceTask> listed) {
+std::vector<ServiceTask> LogChoice::tasks_of_service(std::vector<ServiceTask> listed) {
   std::erase_if(listed, [&](const ServiceTask& task) { return !has_index(task.instance); });
   if (is_first_) hide_of_service(listed);
   std::vector<ServiceTask> tasks;
-  for (auto& [instance, its] : known_) {
-    for (const auto& [id, task] : std::exchange(its, {})) tasks.push_back(task);
+  for (auto& [instance, by_id] : known_) {
+    for (const auto& [id, task] : std::exchange(by_id, {})) tasks.push_back(task);
   }
   std::reverse(listed.begin(), listed.end());
   for (const ServiceTask& task : listed) {
@@ -274,7 +275,7 @@ std::vector<ServiceTask> LogChoice::of_service(std::vector<ServiceTask> listed) 
 Result<std::vector<ServiceTask>> LogChoice::tasks() {
   // Fetch the status before the tasks. If the status says that a run has ended, the task list is
   // then sure to be complete.
-  auto now = !is_first_ && (is_job() || subject_.index) ? subject_.look() : subject_.status;
+  auto now = !is_first_ && (is_job() || subject_.index) ? subject_.fetch_status() : subject_.status;
   auto listed = service_tasks(master_, subject_.framework, subject_.name);
   TRY(listed);
   TRY(now);
@@ -282,7 +283,7 @@ Result<std::vector<ServiceTask>> LogChoice::tasks() {
   if (*now) subject_.status = *std::move(now);
   if (is_job() && run_ == 0) choose_run();
   const bool by_run = is_job() && (!subject_.status->journal.spans.empty() || subject_.index);
-  auto chosen = by_run ? of_run(*listed) : of_service(*std::move(listed));
+  auto chosen = by_run ? tasks_of_run(*listed) : tasks_of_service(*std::move(listed));
   is_first_ = false;
   return chosen;
 }

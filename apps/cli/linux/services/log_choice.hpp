@@ -33,7 +33,7 @@ struct LogSubject {
   // nor the journal knows an instance.
   bool may_have_run = false;
   // Fetches the service's current status. It returns nullopt if the service has been removed.
-  std::function<Result<std::optional<services::ServiceStatus>>()> look;
+  std::function<Result<std::optional<services::ServiceStatus>>()> fetch_status;
   std::optional<std::uint32_t> run;
   std::optional<std::uint32_t> index;
 };
@@ -74,16 +74,16 @@ class LogChoice {
   [[nodiscard]] const services::JobRun* run() const;
   void choose_run();
   [[nodiscard]] std::vector<Launch> launches() const;
-  [[nodiscard]] std::vector<ServiceTask> of_run(const std::vector<ServiceTask>& listed);
+  [[nodiscard]] std::vector<ServiceTask> tasks_of_run(const std::vector<ServiceTask>& listed);
   void hide_of_run(const std::vector<Launch>& all, const std::vector<ServiceTask>& listed);
-  [[nodiscard]] std::vector<ServiceTask> of_service(std::vector<ServiceTask> listed);
+  [[nodiscard]] std::vector<ServiceTask> tasks_of_service(std::vector<ServiceTask> listed);
   void hide_of_service(const std::vector<ServiceTask>& listed);
   [[nodiscard]] bool has_index(const std::string& instance) const;
   [[nodiscard]] const services::InstanceEnd* end_of(const std::string& instance) const;
-  [[nodiscard]] std::set<std::string> present() const;
+  [[nodiscard]] std::set<std::string> current_instances() const;
   // Searches the agents for an instance that the master has forgotten, and adds its tasks to
   // `known_`.
-  [[nodiscard]] Result<void> recall(const std::string& instance, std::string hostname = "");
+  [[nodiscard]] Result<void> search_agents(const std::string& instance, std::string hostname = "");
 
   MasterQuery& master_;
   SandboxSearch& search_;

@@ -61,7 +61,7 @@ const CommandLine kLogsLine{
 
 // How long to keep following a task that the master does not report. This allows time for a new
 // leader to be elected and to learn of the task.
-constexpr std::chrono::minutes kFailover{1};
+constexpr std::chrono::minutes kUnlistedTaskWait{1};
 constexpr std::uint64_t kTailLinesMax = 1'000'000;
 
 Result<LogOptions> log_options_in(const Flags& flags) {
@@ -108,10 +108,11 @@ bool may_have_run(const NamedService& service) {
   return service.status->job ? !service.status->runs.empty() : service.status->wanted == 0;
 }
 
-// Prints the output of one task. While the output is followed, `hear` is called regularly to
+// Prints the output of one task. While the output is followed, `refresh` is called regularly to
 // refresh the task's state.
 Result<void> print_task(TaskOutput output, const std::string& name, KnownTask task,
-                        LogOptions options, const std::function<Result<void>(KnownTask&)>& hear) {
+                        LogOptions options,
+                        const std::function<Result<void>(KnownTask&)>& refresh) {
   if (!task.started) options.tail.reset();
   std::deque<TaskLines> lines;
   std::vector<TaskLines*> all;
@@ -120,30 +121,30 @@ Result<void> print_task(TaskOutput output, const std::string& name, KnownTask ta
       all.push_back(&lines.emplace_back(output, stream, options, ""));
     } else if (options.tail) {
       const auto skipped = output.skip_to_tail(stream.file, *options.tail);
-      if (!stream.may_lack(output.status())) TRY(skipped);
+      if (!stream.may_ignore(output.status())) TRY(skipped);
     }
   }
-  for (bool is_told = false;;) {
-    const bool last = task.ended || !options.follow || options.is_past();
+  for (bool is_reported = false;;) {
+    const bool last = task.ended || !options.follow || options.is_past_until();
     for (TaskLines& one : lines) one.begin({});
     TaskLines::print_merged(all);
     if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
       return refuse("cannot write the output");
     if (std::ranges::any_of(lines, &TaskLines::lacks_times)) {
       if (options.has_window()) return refuse(no_times_text(name, options));
-      if (!std::exchange(is_told, true)) complain(no_times_text(name, options));
+      if (!std::exchange(is_reported, true)) complain(no_times_text(name, options));
     }
     Result<void> printed;
     for (std::size_t i = 0; i < options.streams.size() && printed; ++i) {
       const LogStream& stream = options.streams[i];
       printed = lines.empty() ? output.print(stream.file, stream.to) : lines[i].outcome();
-      if (stream.may_lack((lines.empty() ? output : lines[i].output()).status())) printed = {};
+      if (stream.may_ignore((lines.empty() ? output : lines[i].output()).status())) printed = {};
     }
     // Report an error only in the last round. An earlier error may just mean that the task has not
     // started yet.
     if (last) return printed;
     std::this_thread::sleep_for(std::chrono::milliseconds(200));
-    TRY(hear(task));
+    TRY(refresh(task));
   }
 }
 
@@ -156,7 +157,7 @@ Result<void> print_known_task(MasterQuery& master, const std::string& name, cons
   return print_task({*agent, task.framework, task.executor, task.member}, name, task, options,
                     [&](KnownTask& present) -> Result<void> {
                       auto same = find_task(master, name, task.framework);
-                      if (!same && LogClock::now() <= known + kFailover) return {};
+                      if (!same && LogClock::now() <= known + kUnlistedTaskWait) return {};
                       TRY(same);
                       present = *std::move(same);
                       known = LogClock::now();
@@ -216,7 +217,9 @@ Result<void> print_logs(const Flags& flags) {
   subject->framework = service->framework;
   subject->status = is_instance ? std::nullopt : service->status;
   subject->may_have_run = !is_instance && may_have_run(*service);
-  subject->look = [&] { return present_status(*master, flags, service->space.value_or("")); };
+  subject->fetch_status = [&] {
+    return current_status(*master, flags, service->space.value_or(""));
+  };
   const auto found = print_service_logs(*master, *subject, *options);
   TRY(found);
   if (*found) return {};
@@ -239,7 +242,7 @@ int logs(const Flags& flags) {
 }  // namespace
 
 Command logs_command() {
-  static const CommandLine kLine = MasterQuery::connected(kLogsLine);
+  static const CommandLine kLine = MasterQuery::with_connection_flags(kLogsLine);
   return {Purpose::RunTasks, &kLine, logs};
 }
 

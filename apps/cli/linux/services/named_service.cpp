@@ -108,7 +108,7 @@ Result<NamedService> find_service(MasterQuery& master, const Flags& flags) {
   const auto framework =
       find_scheduler(master, flags.get("framework").value_or(services::kFrameworkName));
   TRY(framework);
-  const auto own = folder_link(state_folder_in(flags))->look(Detail::Full, name);
+  const auto own = folder_link(state_folder_in(flags))->fetch_view(Detail::Full, name);
   if (own && own->framework_id == *framework) return named_in(*own, name);
   const auto tasks = service_tasks(master, *framework, name);
   TRY(tasks);
@@ -125,7 +125,7 @@ Result<NamedService> find_service(MasterQuery& master, const Flags& flags) {
   if (flags.has("framework") || !tasks->empty()) return NamedService{*framework};
   if (spaces.empty()) {
     NamedService unknown{.framework = *framework};
-    if (auto folder = folder_link(state_folder_in(flags))->look(Detail::Brief, "")) {
+    if (auto folder = folder_link(state_folder_in(flags))->fetch_view(Detail::Brief, "")) {
       if (folder->framework_id == *framework) unknown.space = "";
       views.push_back(*std::move(folder));
     }
@@ -138,12 +138,12 @@ Result<NamedService> find_service(MasterQuery& master, const Flags& flags) {
   return named_in(master, spaces.front(), name);
 }
 
-Result<std::optional<services::ServiceStatus>> present_status(const MasterQuery& master,
+Result<std::optional<services::ServiceStatus>> current_status(const MasterQuery& master,
                                                               const Flags& flags,
                                                               const std::string& space) {
   const std::string name = service_in_argument(flags);
   if (space.empty()) {
-    const auto view = folder_link(state_folder_in(flags))->look(Detail::Full, "");
+    const auto view = folder_link(state_folder_in(flags))->fetch_view(Detail::Full, "");
     TRY(view);
     return named_in(*view, name).status;
   }

@@ -39,7 +39,7 @@ struct NamedService {
 [[nodiscard]] Result<NamedService> find_service(MasterQuery& master, const Flags& flags);
 // Fetches the current status of the service that the command's argument names, or returns nullopt
 // if the service has been removed. An empty `space` means the state folder.
-[[nodiscard]] Result<std::optional<services::ServiceStatus>> present_status(
+[[nodiscard]] Result<std::optional<services::ServiceStatus>> current_status(
     const MasterQuery& master, const Flags& flags, const std::string& space);
 
 }  // namespace meseta::cli

@@ -30,7 +30,7 @@ constexpr std::chrono::milliseconds kWatchPause{25};
 // services.
 constexpr std::chrono::microseconds kWatchPausePerService{200};
 
-void write_asked_file(const AskedChange& asked, JsonWriter& json) {
+void write_change_file(const RequestedChange& asked, JsonWriter& json) {
   std::error_code ignored;
   json.key("file").text(asked.file.text);
   json.key("path").text(
@@ -45,7 +45,7 @@ void write_asked_file(const AskedChange& asked, JsonWriter& json) {
   json.close();
 }
 
-void write_asked_subjects(const services::Change& change, JsonWriter& json) {
+void write_change_subjects(const services::Change& change, JsonWriter& json) {
   if (change.subjects.empty()) return json.key("all").boolean(true);
   json.key("services").open_array();
   for (const services::Change::Subject& subject : change.subjects) {
@@ -69,7 +69,7 @@ void write_asked_subjects(const services::Change& change, JsonWriter& json) {
   json.close();
 }
 
-void write_asked_images(const services::ChangeFacts& facts, JsonWriter& json) {
+void write_change_images(const services::ChangeFacts& facts, JsonWriter& json) {
   json.key("images").open_array();
   for (const services::ChangeFacts::Image& image : facts.images) {
     json.open_object();
@@ -83,11 +83,11 @@ void write_asked_images(const services::ChangeFacts& facts, JsonWriter& json) {
   json.close();
 }
 
-void write_asked_logins(const AskedChange& asked, JsonWriter& json) {
+void write_change_logins(const RequestedChange& asked, JsonWriter& json) {
   if (asked.forgets_logins) json.key("forget_logins").boolean(true);
   if (asked.logins.empty()) return;
   json.key("logins").open_array();
-  for (const AskedLogin& one : asked.logins) {
+  for (const RequestedLogin& one : asked.logins) {
     json.open_object();
     json.key("registry").text(one.registry);
     json.key("auth").text(one.login.basic);
@@ -98,7 +98,7 @@ void write_asked_logins(const AskedChange& asked, JsonWriter& json) {
   json.close();
 }
 
-std::string change_body(const AskedChange& asked, bool dry_run) {
+std::string change_body(const RequestedChange& asked, bool dry_run) {
   std::string body;
   JsonWriter json(body);
   json.open_object(JsonWriter::Shape::Flat);
@@ -109,15 +109,15 @@ std::string change_body(const AskedChange& asked, bool dry_run) {
     json.key("request_id").text(new_secret());
   }
   if (asked.change.kind == services::Change::Kind::Up) {
-    write_asked_file(asked, json);
-    write_asked_logins(asked, json);
+    write_change_file(asked, json);
+    write_change_logins(asked, json);
   } else if (asked.change.resumes()) {
     json.key("with").text(asked.change.kind == services::Change::Kind::ResumeRunning ? "running"
                                                                                      : "stored");
   } else {
-    write_asked_subjects(asked.change, json);
+    write_change_subjects(asked.change, json);
   }
-  if (!asked.facts.images.empty()) write_asked_images(asked.facts, json);
+  if (!asked.facts.images.empty()) write_change_images(asked.facts, json);
   json.close();
   return body;
 }
@@ -150,14 +150,14 @@ class NamespaceLink final : public SchedulerLink {
  public:
   explicit NamespaceLink(NamespaceClient client) : client_(std::move(client)) {}
 
-  std::string shown() override {
+  std::string description() override {
     return "the namespace " + client_.space() + " at " + client_.master().finder()->display_text();
   }
   MasterQuery* own_masters() override { return &client_.master(); }
 
   Result<MasterQuery> masters(const Flags&) override { return client_.master().copy(); }
 
-  Result<ServicesView> look(Detail detail, const std::string& service) override {
+  Result<ServicesView> fetch_view(Detail detail, const std::string& service) override {
     const auto page = client_.get(service, detail == Detail::Brief ? "instances=false" : "");
     if (!client_.unknown() || !service.empty()) return page.map(view_from);
     return ServicesView{.space = client_.space(), .problems = {page.error().message}};
@@ -179,11 +179,11 @@ class NamespaceLink final : public SchedulerLink {
     }
     if (client_.unknown()) return ServicesView{.space = client_.space()};
     if (!client_.unanswered()) return page.map(view_from);
-    return ServicesView{.silent = true, .problems = {page.error().message}};
+    return ServicesView{.unanswered = true, .problems = {page.error().message}};
   }
 
-  Result<PresentImages> images(const AskedChange& asked) override {
-    PresentImages all;
+  Result<CurrentImages> images(const RequestedChange& asked) override {
+    CurrentImages all;
     const auto page = client_.get("", "instances=false");
     if (client_.unknown()) return all;
     TRY(page);
@@ -205,7 +205,7 @@ class NamespaceLink final : public SchedulerLink {
     return all;
   }
 
-  Result<ChangePreview> preview(const AskedChange& asked) override {
+  Result<ChangePreview> preview(const RequestedChange& asked) override {
     const auto answer = client_.post("up", change_body(asked, true));
     TRY(answer);
     ChangePreview preview{.lines = answered_lines(*answer),
@@ -214,7 +214,7 @@ class NamespaceLink final : public SchedulerLink {
                           .masters = client_.master().finder()->display_text(),
                           .left_behind = texts_in(*answer, "left_behind"),
                           .user = text_in(*answer, "user"),
-                          .takes_logins = is_set(*answer, "takes_logins")};
+                          .accepts_logins = is_set(*answer, "takes_logins")};
     for (const Json change : list_in(*answer, "changes")) {
       if (!is_set(change, "new"))
         preview.keys[text_in(change, "service")] = texts_in(change, "keys");
@@ -222,7 +222,7 @@ class NamespaceLink final : public SchedulerLink {
     return preview;
   }
 
-  Result<StoredChange> submit(const AskedChange& asked) override {
+  Result<StoredChange> submit(const RequestedChange& asked) override {
     // First check that a master answers. This distinguishes an unreachable master, where nothing
     // has changed, from a master that fails while it processes the change.
     if (const auto page = client_.get("", "instances=false"); client_.unanswered()) TRY(page);

@@ -67,7 +67,7 @@ OtherNamespaces other_namespaces(const NamespaceSearch& search) {
   const std::vector<std::string> candidates = namespaces_with(*search.visible, search.services);
   if (candidates.empty()) return {};
   if (candidates.size() == 1 && !search.services.empty() && !search.removes)
-    return {.taken = candidates.front()};
+    return {.chosen = candidates.front()};
   return {.hint = "using the state folder " + search.folder + "; for the namespaces" +
                   with_services(search) + " at " + search.masters + ", " +
                   namespace_advice(candidates)};

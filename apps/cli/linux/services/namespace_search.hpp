@@ -38,9 +38,9 @@ struct NamespaceSearch {
 [[nodiscard]] Result<std::string> pick_namespace(const NamespaceSearch& search);
 
 // The result of a search when the default state folder has services, but not those that the command
-// names. The command uses the namespace `taken`, or the folder if `taken` is empty.
+// names. The command uses the namespace `chosen`, or the folder if `chosen` is empty.
 struct OtherNamespaces {
-  std::string taken;
+  std::string chosen;
   // A hint for the user if some namespaces match but none was chosen. Otherwise it is empty.
   std::string hint;
 };

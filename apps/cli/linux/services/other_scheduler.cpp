@@ -9,7 +9,7 @@ namespace meseta::cli {
 
 namespace {
 
-std::string way_to_framework(Json framework) {
+std::string framework_advice(Json framework) {
   const std::string id = text_in(framework, "id");
   const std::string host = text_in(framework, "hostname");
   const std::string who =
@@ -43,7 +43,7 @@ std::string other_scheduler(const MasterQuery& masters, const std::string& name)
         "/frameworks", "task_limit=1&framework_id=" + percent_encoded(text_in(brief, "id")));
     for (const Json framework : page ? list_in(*page, "frameworks") : std::vector<Json>()) {
       if (!is_set(framework, "connected") && list_in(framework, "tasks").empty()) continue;
-      return without_controls(way_to_framework(framework));
+      return without_controls(framework_advice(framework));
     }
   }
   return "";

@@ -28,12 +28,13 @@ bool is_unchanged(const ChangePreview& preview, const services::Stack& stack) {
 // Returns true if any service in `stack` mounts a Compose volume that the deployed `service`
 // stores.
 bool names_data_of(const services::Stack& stack, const services::ServiceStatus& service) {
-  const auto is_its = [&](const std::string& source) {
+  const auto matches = [&](const std::string& source) {
     return std::ranges::count(service.folders, source, &services::FolderStatus::source) > 0;
   };
   return std::ranges::any_of(stack.services, [&](const services::ServiceSpec& spec) {
-    return std::ranges::any_of(spec.task.container.data_folders, is_its, &services::Volume::host) ||
-           std::ranges::any_of(spec.compose_volumes, is_its, &services::ComposeVolume::source);
+    return std::ranges::any_of(spec.task.container.data_folders, matches,
+                               &services::Volume::host) ||
+           std::ranges::any_of(spec.compose_volumes, matches, &services::ComposeVolume::source);
   });
 }
 
@@ -46,12 +47,12 @@ Result<std::string> namespace_of_project(const Flags& flags, const services::Sta
   if (earlier.empty() || stack.project.names_namespace) return stack.space;
   const auto own = link_to_space(flags, stack.space);
   TRY(own);
-  const auto present = (*own)->look(Detail::Brief, "");
+  const auto present = (*own)->fetch_view(Detail::Brief, "");
   const auto is_ours = [&](const auto& one) { return one.project.name == stack.project.name; };
   if (present && std::ranges::any_of(present->services, is_ours)) return stack.space;
   const auto other = link_to_space(flags, earlier);
   TRY(other);
-  const auto view = (*other)->look(Detail::Brief, "");
+  const auto view = (*other)->fetch_view(Detail::Brief, "");
   TRY(view);
   if (std::ranges::any_of(view->services, is_ours)) return earlier;
   if (std::ranges::none_of(view->services, [](const auto& one) { return one.project.empty(); }))
@@ -78,7 +79,7 @@ Result<void> convert_for_earlier_master(const Flags& flags, StackFile& file) {
   again.text = file.compose_text;
   ComposeChoice choice = compose_choice_in(flags);
   choice.with_project = false;
-  choice.alone = file.is_alone;
+  choice.single_file = file.is_single_file;
   auto read = read_stack_file(std::move(again), choice);
   TRY(read);
   read->stack.project = file.stack.project;
@@ -103,7 +104,7 @@ ComposeChoice compose_choice_in(const Flags& flags) {
   return {namespace_in(flags).value_or(NamedNamespace()).name, namespace_of_login(flags)};
 }
 
-AskedChange change_of_file(const StackFile& file) {
+RequestedChange change_of_file(const StackFile& file) {
   return {.change = {.stack = file.stack},
           .facts = {.file = origin_of_stack(file.file.name)},
           .file = file.file,
@@ -172,10 +173,10 @@ std::vector<std::string> data_under_other_names(SchedulerLink& link, const servi
   return lines;
 }
 
-std::vector<std::string> obstacles_without_cure(const StackFile& file,
-                                                const std::optional<services::State>& after) {
-  std::set<std::string> obstacles;
-  for (const auto& [obstacle, cure] : file.cures) {
+std::vector<std::string> remaining_problems(const StackFile& file,
+                                            const std::optional<services::State>& after) {
+  std::set<std::string> problems;
+  for (const auto& [problem, cure] : file.curable_problems) {
     const services::Service* const service = after ? after->find(cure.service) : nullptr;
     const auto is_there = [&target = cure.target](const std::string& path) {
       return (std::filesystem::path(path) / "").lexically_normal() ==
@@ -186,13 +187,14 @@ std::vector<std::string> obstacles_without_cure(const StackFile& file,
         (std::ranges::any_of(services::mounts_of(service->name, service->target.task), is_there,
                              &services::DataMount::target) ||
          std::ranges::any_of(service->target.task.volumes, is_there, &services::Volume::inner));
-    if (!is_cured) obstacles.insert(obstacle);
+    if (!is_cured) problems.insert(problem);
   }
-  return {obstacles.begin(), obstacles.end()};
+  return {problems.begin(), problems.end()};
 }
 
-Result<void> check_cures(const StackFile& file, const std::optional<services::State>& after) {
-  return refuse_obstacles(file.file.name, obstacles_without_cure(file, after));
+Result<void> check_problems_resolved(const StackFile& file,
+                                     const std::optional<services::State>& after) {
+  return refuse_problems(file.file.name, remaining_problems(file, after));
 }
 
 Result<std::string> namespace_to_take_down(const Flags& flags, const services::Stack& stack) {

@@ -12,7 +12,7 @@ namespace meseta::cli {
 [[nodiscard]] Result<std::unique_ptr<SchedulerLink>> link_to_space(const Flags& flags,
                                                                    const std::string& space);
 [[nodiscard]] ComposeChoice compose_choice_in(const Flags& flags);
-[[nodiscard]] AskedChange change_of_file(const StackFile& file);
+[[nodiscard]] RequestedChange change_of_file(const StackFile& file);
 
 // Adds the project settings from the flags to `file`, and chooses the namespace for the project. If
 // the master is too old to support projects, the Compose file is converted again without a project.
@@ -25,12 +25,12 @@ namespace meseta::cli {
 // Returns the obstacles of a Compose file, which are reasons why it would not work, that remain in
 // the state `after` the change. An obstacle is resolved if the service has data mounted at the
 // affected path.
-[[nodiscard]] std::vector<std::string> obstacles_without_cure(
+[[nodiscard]] std::vector<std::string> remaining_problems(
     const StackFile& file, const std::optional<services::State>& after);
-// Fails if obstacles_without_cure() finds any reason why the Compose file would not work, and
+// Fails if remaining_problems() finds any reason why the Compose file would not work, and
 // prints these reasons.
-[[nodiscard]] Result<void> check_cures(const StackFile& file,
-                                       const std::optional<services::State>& after);
+[[nodiscard]] Result<void> check_problems_resolved(const StackFile& file,
+                                                   const std::optional<services::State>& after);
 
 [[nodiscard]] Result<std::string> namespace_to_take_down(const Flags& flags,
                                                          const services::Stack& stack);

@@ -61,7 +61,7 @@ Result<std::vector<ServicesView>> views_to_show(const Flags& flags, ServiceTable
   if (!name.empty()) sought.services.push_back(name);
   const auto link = chosen_scheduler(flags, sought);
   TRY(link);
-  auto view = (*link)->look(detail, name);
+  auto view = (*link)->fetch_view(detail, name);
   TRY(view);
   std::vector<ServicesView> views;
   views.push_back(*std::move(view));
@@ -174,7 +174,7 @@ Result<std::string> ps_text(const Flags& flags, ServiceTable table) {
   if (service == nullptr)
     return refuse("the master's response does not include '" + flags.argument() + "'");
   if (table == ServiceTable::History) return history_table(*service);
-  return instances_table(*service) + use_table(views->front(), *service) + past_tables(*service);
+  return instances_table(*service) + use_table(views->front(), *service) + detail_tables(*service);
 }
 
 template <ServiceTable Table>

@@ -33,9 +33,9 @@ Result<void> SandboxSearch::list_agents() {
 
 Result<HttpClient> SandboxSearch::client(const std::string& id) {
   if (const auto known = clients_.find(id); known != clients_.end()) return known->second;
-  auto made = master_.agent(id);
-  if (made) clients_.emplace(id, *made);
-  return made;
+  auto connection = master_.agent(id);
+  if (connection) clients_.emplace(id, *connection);
+  return connection;
 }
 
 void SandboxSearch::forget_agents() {

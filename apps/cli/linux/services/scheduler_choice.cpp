@@ -70,7 +70,7 @@ Result<StateFolder> folder_at_masters(const Flags& flags) {
 }
 
 ChosenLink chosen_folder(const Flags& flags, const SoughtScheduler& sought) {
-  for (const Flag& flag : MasterQuery::connected({}).flags) {
+  for (const Flag& flag : MasterQuery::with_connection_flags({}).flags) {
     if (names_masters(flags) || !is_typed(flags, flag.name)) continue;
     return refuse("--" + flag.name +
                   " does not apply to a state folder; add --namespace or --master");
@@ -138,7 +138,7 @@ ChosenLink only_scheduler_of(const Flags& flags, const SoughtScheduler& sought) 
 
 CommandLine with_scheduler_choice(CommandLine line) {
   line.flags.push_back(namespace_flag());
-  return MasterQuery::connected(with_state_folder(std::move(line)));
+  return MasterQuery::with_connection_flags(with_state_folder(std::move(line)));
 }
 
 Result<std::string> default_namespace(const Flags& flags) {
@@ -201,8 +201,9 @@ bool means_whole_cluster(const Flags& flags) {
 }
 
 ChosenLink chosen_scheduler(const Flags& flags, const SoughtScheduler& sought) {
-  if (sought.of_file.empty() && means_whole_cluster(flags)) return only_scheduler_of(flags, sought);
-  auto client = chosen_namespace(flags, sought.of_file);
+  if (sought.file_namespace.empty() && means_whole_cluster(flags))
+    return only_scheduler_of(flags, sought);
+  auto client = chosen_namespace(flags, sought.file_namespace);
   TRY(client);
   std::optional<NamespaceClient>& space = *client;
   if (!space && default_folder_is_unused(flags)) return in_place_of_unused_folder(flags, sought);
@@ -220,7 +221,7 @@ Result<std::vector<ServicesView>> views_of_cluster(const Flags& flags, Detail de
   auto views = all_namespaces(*master, detail);
   // Skip a folder that was handed over, because its last report is out of date.
   if (mark_in(flags).value_or(std::nullopt)) return views;
-  auto own = folder_link(folder_at_masters(flags))->look(detail, "");
+  auto own = folder_link(folder_at_masters(flags))->fetch_view(detail, "");
   if (!own || own->services.empty()) return views;
   if (failed_as(views, ErrorKind::Unsupported)) views.emplace();
   if (views) views->push_back(*std::move(own));

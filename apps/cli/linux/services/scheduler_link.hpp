@@ -18,13 +18,13 @@
 namespace meseta::cli {
 
 // The login for one image registry, and the services that use images from that registry.
-struct AskedLogin {
+struct RequestedLogin {
   std::string registry;
   RegistryLogin login;
   std::vector<std::string> services;
 };
 
-struct AskedChange {
+struct RequestedChange {
   services::Change change;
   services::ChangeFacts facts;
   // The services file, followed by the texts of the files that it refers to. Both are set only for
@@ -33,7 +33,7 @@ struct AskedChange {
   SourceTexts sources;
   // The registry logins to store, and whether to remove the stored logins. Only a namespace
   // supports these two fields.
-  std::vector<AskedLogin> logins = {};
+  std::vector<RequestedLogin> logins = {};
   bool forgets_logins = false;
 };
 
@@ -54,10 +54,10 @@ struct ChangePreview {
   std::vector<std::string> left_behind;
   // The user that tasks run as if they name none, or empty if it is unknown.
   std::string user = {};
-  bool takes_logins = false;  // True if the scheduler can store logins for image registries.
+  bool accepts_logins = false;  // True if the scheduler can store logins for image registries.
 };
 
-struct PresentImage {
+struct CurrentImage {
   std::string name;
   std::string digest;
   bool only_if_missing = false;
@@ -65,7 +65,7 @@ struct PresentImage {
   bool keeps_version = false;
 };
 // The current image of each service, keyed by service name.
-using PresentImages = std::map<std::string, PresentImage>;
+using CurrentImages = std::map<std::string, CurrentImage>;
 
 // The scheduler's answer after it has stored a change.
 struct StoredChange {
@@ -89,20 +89,21 @@ class SchedulerLink {
   virtual ~SchedulerLink() = default;
 
   // Returns a description of the scheduler for messages, such as `the namespace shop at HOST:PORT`.
-  [[nodiscard]] virtual std::string shown() = 0;
+  [[nodiscard]] virtual std::string description() = 0;
   // Returns the connection to the masters for a namespace, or null for a state folder.
   [[nodiscard]] virtual MasterQuery* own_masters() { return nullptr; }
   [[nodiscard]] virtual Result<MasterQuery> masters(const Flags& flags) = 0;
   // Returns the current status of `service`, which must exist, or of all services if `service` is
   // empty. A namespace that does not exist is reported as having no services.
-  [[nodiscard]] virtual Result<ServicesView> look(Detail detail, const std::string& service) = 0;
+  [[nodiscard]] virtual Result<ServicesView> fetch_view(Detail detail,
+                                                        const std::string& service) = 0;
   // Returns a brief view of all services, for polling. Each call except the first waits briefly for
   // changes.
   [[nodiscard]] virtual Result<ServicesView> watch() = 0;
-  [[nodiscard]] virtual bool takes_digests() const { return true; }
-  [[nodiscard]] virtual Result<PresentImages> images(const AskedChange& asked) = 0;
-  [[nodiscard]] virtual Result<ChangePreview> preview(const AskedChange& asked) = 0;
-  [[nodiscard]] virtual Result<StoredChange> submit(const AskedChange& asked) = 0;
+  [[nodiscard]] virtual bool accepts_digests() const { return true; }
+  [[nodiscard]] virtual Result<CurrentImages> images(const RequestedChange& asked) = 0;
+  [[nodiscard]] virtual Result<ChangePreview> preview(const RequestedChange& asked) = 0;
+  [[nodiscard]] virtual Result<StoredChange> submit(const RequestedChange& asked) = 0;
 };
 
 [[nodiscard]] std::unique_ptr<SchedulerLink> namespace_link(NamespaceClient client);

@@ -68,27 +68,28 @@ Result<void> add_number(const Flags& flags, services::Change& change) {
 }
 
 Result<void> guard_removal_of_all(const Flags& flags, SchedulerLink& link) {
-  const auto view = link.look(Detail::Brief, "");
+  const auto view = link.fetch_view(Detail::Brief, "");
   TRY(view);
   if (view->abandoned) return {};
   Loss loss{.action = "Remove all services and jobs (" + std::to_string(view->services.size()) +
-                      ") of " + link.shown(),
-            .fate = "ends"};
+                      ") of " + link.description(),
+            .consequence = "ends"};
   for (const services::ServiceStatus& service : view->services)
-    loss.evident.push_back(service.name + (service.volumes.empty() ? "" : ", whose data is kept"));
+    loss.other_items.push_back(service.name +
+                               (service.volumes.empty() ? "" : ", whose data is kept"));
   return guard_loss("down", flags, loss);
 }
 
 Result<void> guard_data(const Flags& flags, SchedulerLink& link, const services::Change& change) {
-  const auto view = link.look(Detail::Brief, "");
+  const auto view = link.fetch_view(Detail::Brief, "");
   TRY(view);
   const auto index = flags.get("index");
   const bool deletes = change.kind == ChangeKind::DeleteData;
   Loss loss{.action = (deletes ? "Delete " : "Give up ") +
                       std::string(flags.has("old") ? "the old copies of " : "") +
                       (index ? "volume " + *index : "all volumes") + " of " + flags.argument() +
-                      " in " + link.shown() + " for good",
-            .fate = deletes ? "permanently deletes" : "gives up"};
+                      " in " + link.description() + " for good",
+            .consequence = deletes ? "permanently deletes" : "gives up"};
   std::vector<HeldData> held;
   for (const services::ServiceStatus& service : view->services)
     std::ranges::move(volumes_of(view->space, service), std::back_inserter(held));
@@ -115,7 +116,7 @@ Result<void> guard_data(const Flags& flags, SchedulerLink& link, const services:
 // only through an offer, so the deletion would wait indefinitely.
 Result<void> check_old_copies_are_offered(SchedulerLink& link,
                                           const services::Change::Subject& subject) {
-  const auto view = link.look(Detail::Brief, subject.name);
+  const auto view = link.fetch_view(Detail::Brief, subject.name);
   TRY(view);
   MasterQuery masters = link.own_masters()->copy();
   const auto page = masters.summary("slaves", "/slaves");
@@ -156,9 +157,9 @@ Result<int> take_file_down(const Flags& flags, Duration wait) {
   const auto deployed = namespace_to_take_down(flags, *stack);
   TRY(deployed);
   const auto link = chosen_scheduler(
-      flags, {.of_file = *deployed, .changes = true, .removes = true, .may_be_empty = true});
+      flags, {.file_namespace = *deployed, .changes = true, .removes = true, .may_be_empty = true});
   TRY(link);
-  const auto view = (*link)->look(Detail::Brief, "");
+  const auto view = (*link)->fetch_view(Detail::Brief, "");
   TRY(view);
   TRY(check_own_project(*stack, *view));
   services::Change change{.kind = ChangeKind::Down};
@@ -168,7 +169,8 @@ Result<int> take_file_down(const Flags& flags, Duration wait) {
   if (!change.subjects.empty()) return follow_change(**link, {change}, wait);
   for (const std::string& problem : view->problems) complain(without_controls(problem));
   return print_out(
-      report_line("found no services from " + flags.argument() + " in " + (*link)->shown()), Met);
+      report_line("found no services from " + flags.argument() + " in " + (*link)->description()),
+      Met);
 }
 
 Result<int> request_change(const Flags& flags, ChangeKind kind) {
@@ -197,7 +199,7 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   }
   if (of_data) TRY(guard_data(flags, **link, *change));
   if (change->subjects.empty()) TRY(guard_removal_of_all(flags, **link));
-  AskedChange asked{*std::move(change)};
+  RequestedChange asked{*std::move(change)};
   if (kind == ChangeKind::Restart) TRY(choose_images(flags, **link, asked));
   return follow_change(**link, asked, *wait);
 }
@@ -209,7 +211,7 @@ Result<int> resume_namespace(const Flags& flags) {
     return invalid_value("--with", with, "running or stored");
   const auto link = chosen_scheduler(flags, {.changes = true});
   TRY(link);
-  const auto view = (*link)->look(Detail::Brief, "");
+  const auto view = (*link)->fetch_view(Detail::Brief, "");
   TRY(view);
   if (view->space.empty()) return refuse("only a namespace can be held; name one with --namespace");
   const ChangeKind kind = with == "running" ? ChangeKind::ResumeRunning : ChangeKind::ResumeStored;

@@ -19,8 +19,8 @@ constexpr std::chrono::milliseconds kServiceLogsPause{500};
 // The number of polls without new output after which an ended task is considered complete. The
 // master can report a task as ended before the task has written everything. After a teardown, for
 // example, the task may not even have received its signal yet.
-constexpr int kQuietLooksMax = 10;
-constexpr int kUnlistedLooksMax = 120;
+constexpr int kQuietPollsMax = 10;
+constexpr int kUnlistedPollsMax = 120;
 constexpr std::size_t kAllPartsBytes = 16U << 20U;
 
 struct FollowedTask {
@@ -30,10 +30,10 @@ struct FollowedTask {
   std::string failure;  // The reason why the latest read failed, or empty if it succeeded.
   bool done = false;
   bool lacks_times = false;
-  int quiet_looks = 0;
+  int quiet_polls = 0;
   // The number of polls since the master last listed this task. The master may have forgotten the
   // task, or be a new leader that has not learned of it yet.
-  int unlisted_looks = 0;
+  int unlisted_polls = 0;
 };
 
 class ServiceLogs {
@@ -41,30 +41,31 @@ class ServiceLogs {
   ServiceLogs(SandboxSearch& search, std::string framework, const LogOptions& options)
       : search_(search), framework_(std::move(framework)), options_(options) {}
 
-  void hear(const std::vector<ServiceTask>& tasks) {
+  void update_tasks(const std::vector<ServiceTask>& tasks) {
     for (const ServiceTask& task : tasks) {
-      const auto [place, is_new] = places_.try_emplace(task.id, added_);
+      const auto [place, is_new] = keys_by_id_.try_emplace(task.id, added_);
       if (is_new) ++added_;
       FollowedTask& one = tasks_[place->second];
-      if (task.ended != one.task.ended) one.quiet_looks = 0;
+      if (task.ended != one.task.ended) one.quiet_polls = 0;
       one.task = task;
-      one.unlisted_looks = 0;
+      one.unlisted_polls = 0;
     }
   }
 
   [[nodiscard]] bool have_all_ended() const {
     return std::ranges::all_of(tasks_, [](const auto& one) {
-      const FollowedTask& its = one.second;
-      return its.task.ended || its.task.unreachable || its.unlisted_looks > kQuietLooksMax;
+      const FollowedTask& followed = one.second;
+      return followed.task.ended || followed.task.unreachable ||
+             followed.unlisted_polls > kQuietPollsMax;
     });
   }
 
   // Reads and prints the new output of all followed tasks.
-  Result<void> look(bool is_last) {
+  Result<void> poll(bool is_last) {
     std::vector<FollowedTask*> active;
     for (auto& [place, one] : tasks_) {
       if (one.done || (one.task.unreachable && !is_first_)) continue;
-      ++one.quiet_looks;
+      ++one.quiet_polls;
       open(one);
       active.push_back(&one);
     }
@@ -75,8 +76,8 @@ class ServiceLogs {
       return refuse("cannot write the output");
     for (FollowedTask* const one : active) TRY(judge(*one, is_last));
     for (auto one = tasks_.begin(); one != tasks_.end();) {
-      const bool is_forgotten = ++one->second.unlisted_looks > kUnlistedLooksMax;
-      if (is_forgotten) places_.erase(one->second.task.id);
+      const bool is_forgotten = ++one->second.unlisted_polls > kUnlistedPollsMax;
+      if (is_forgotten) keys_by_id_.erase(one->second.task.id);
       one = is_forgotten ? tasks_.erase(one) : std::next(one);
     }
     is_first_ = false;
@@ -88,7 +89,7 @@ class ServiceLogs {
 
   // Prints the collected problems. If `is_last` is true and no agent has ever answered, the last
   // problem is returned as an error instead.
-  Result<void> tell_problems(bool is_last) {
+  Result<void> print_problems(bool is_last) {
     std::string error;
     if (is_last && !is_answered_ && !problems_.empty()) {
       error = std::move(problems_.back());
@@ -120,12 +121,12 @@ class ServiceLogs {
         std::clamp<std::size_t>(kAllPartsBytes / (2 * active.size() + 1), 4'096, 65'536);
     std::vector<TaskLines*> all;
     for (FollowedTask* const one : active) {
-      const bool is_quiet = one->quiet_looks > kQuietLooksMax;
+      const bool is_quiet = one->quiet_polls > kQuietPollsMax;
       for (TaskLines& lines : one->lines) {
         lines.begin({.part_bytes = part,
                      .takes_unfinished = is_last || one->task.ended || is_quiet,
                      .is_last = is_last});
-        if (lines.has_grown()) one->quiet_looks = 0;
+        if (lines.has_grown()) one->quiet_polls = 0;
         all.push_back(&lines);
       }
     }
@@ -135,7 +136,7 @@ class ServiceLogs {
   Result<void> judge(FollowedTask& one, bool is_last) {
     unsigned status = 0;
     for (const TaskLines& lines : one.lines) {
-      if (lines.stream().may_lack(lines.output().status())) continue;
+      if (lines.stream().may_ignore(lines.output().status())) continue;
       const Result<void>& outcome = lines.outcome();
       one.failure = outcome ? "" : outcome.error().message;
       status = lines.output().status();
@@ -148,7 +149,7 @@ class ServiceLogs {
     const std::string failure = without_controls(one.task.id + ": " + one.failure);
     if (is_first_ && (status == 401 || status == 403)) return refuse(failure);
     is_answered_ = is_answered_ || status == 200 || status == 404;
-    one.done = is_last || (one.task.ended && one.quiet_looks > kQuietLooksMax);
+    one.done = is_last || (one.task.ended && one.quiet_polls > kQuietPollsMax);
     if (!one.done) return {};
     // Do not report a missing file for a failed task, because a task whose launch failed has no
     // output.
@@ -162,7 +163,7 @@ class ServiceLogs {
   LogOptions options_;
   // The followed tasks, keyed by a counter so that the oldest task comes first.
   std::map<std::uint64_t, FollowedTask> tasks_;
-  std::map<std::string, std::uint64_t> places_;
+  std::map<std::string, std::uint64_t> keys_by_id_;
   std::uint64_t added_ = 0;
   std::vector<std::string> problems_;
   std::size_t left_out_ = 0;
@@ -182,15 +183,15 @@ Result<bool> print_service_logs(MasterQuery& master, const LogSubject& subject,
   ServiceLogs logs(search, subject.framework, options);
   const bool exists = subject.status && subject.status->name == subject.name;
   for (bool is_first = true;; is_first = false) {
-    logs.hear(*tasks);
+    logs.update_tasks(*tasks);
     const std::vector<std::string> problems = choice.take_problems();
     const bool awaits = options.follow && exists && !choice.is_complete();
     if (is_first && tasks->empty() && problems.empty() && !awaits) return false;
     for (const std::string& problem : problems) logs.add_problem(problem);
-    const bool is_last =
-        !options.follow || options.is_past() || (choice.is_complete() && logs.have_all_ended());
-    TRY(logs.look(is_last));
-    TRY(logs.tell_problems(is_last));
+    const bool is_last = !options.follow || options.is_past_until() ||
+                         (choice.is_complete() && logs.have_all_ended());
+    TRY(logs.poll(is_last));
+    TRY(logs.print_problems(is_last));
     if (const std::string failure = choice.failure_of_run();
         is_last && options.follow && !failure.empty())
       complain(without_controls(failure));

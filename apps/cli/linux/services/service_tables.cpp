@@ -11,13 +11,13 @@ namespace {
 
 using ViewRows = TableRows (*)(const ServicesView&);
 
-std::string left_table(TableRows rows) {
+std::string left_aligned_table(TableRows rows) {
   const std::size_t columns = rows.front().size();
   return shown_table(std::move(rows), columns);
 }
 
-std::string further_table(TableRows rows) {
-  return rows.size() > 1 ? "\n" + left_table(std::move(rows)) : "";
+std::string optional_table(TableRows rows) {
+  return rows.size() > 1 ? "\n" + left_aligned_table(std::move(rows)) : "";
 }
 
 std::string time_cell(Time time) {
@@ -164,13 +164,13 @@ TableRows event_rows(const services::ServiceStatus& service) {
 }  // namespace
 
 std::string services_table(const std::vector<ServicesView>& views, bool name_spaces) {
-  return left_table(rows_of_all(views, name_spaces, service_rows)) +
-         further_table(rows_of_all(views, name_spaces, data_rows)) +
-         further_table(rows_of_all(views, name_spaces, unknown_instance_rows));
+  return left_aligned_table(rows_of_all(views, name_spaces, service_rows)) +
+         optional_table(rows_of_all(views, name_spaces, data_rows)) +
+         optional_table(rows_of_all(views, name_spaces, unknown_instance_rows));
 }
 
 std::string data_table(const std::vector<ServicesView>& views, bool name_spaces) {
-  return left_table(rows_of_all(views, name_spaces, data_rows));
+  return left_aligned_table(rows_of_all(views, name_spaces, data_rows));
 }
 
 std::string instances_table(const services::ServiceStatus& service) {
@@ -191,15 +191,15 @@ std::string instances_table(const services::ServiceStatus& service) {
     rows[i + 1].insert(rows[i + 1].end(), {std::to_string(count == nullptr ? 0 : count->restarts),
                                            end.empty() ? "-" : end});
   }
-  return left_table(std::move(rows));
+  return left_aligned_table(std::move(rows));
 }
 
-std::string past_tables(const services::ServiceStatus& service) {
+std::string detail_tables(const services::ServiceStatus& service) {
   const ServicesView alone{.services = {service}};
-  return (service.detail.empty() ? "" : further_table(service_rows(alone))) +
-         further_table(condition_rows(service)) + further_table(data_rows(alone)) +
-         further_table(job_run_rows(service)) + further_table(missed_run_rows(service)) +
-         further_table(end_rows(service)) + further_table(event_rows(service));
+  return (service.detail.empty() ? "" : optional_table(service_rows(alone))) +
+         optional_table(condition_rows(service)) + optional_table(data_rows(alone)) +
+         optional_table(job_run_rows(service)) + optional_table(missed_run_rows(service)) +
+         optional_table(end_rows(service)) + optional_table(event_rows(service));
 }
 
 std::string history_table(const services::ServiceStatus& service) {
@@ -209,7 +209,7 @@ std::string history_table(const services::ServiceStatus& service) {
                     one.outcome, time_cell(one.at), one.author.empty() ? "-" : one.author,
                     one.changes.empty() ? "-" : join_texts(one.changes, ","), one.image});
   }
-  return left_table(std::move(rows));
+  return left_aligned_table(std::move(rows));
 }
 
 }  // namespace meseta::cli

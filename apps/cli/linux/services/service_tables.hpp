@@ -17,7 +17,7 @@ namespace meseta::cli {
 [[nodiscard]] std::string instances_table(const services::ServiceStatus& service);
 // Returns the detail tables of one service: its conditions, volumes, runs, failed instances and
 // events. Empty tables are left out.
-[[nodiscard]] std::string past_tables(const services::ServiceStatus& service);
+[[nodiscard]] std::string detail_tables(const services::ServiceStatus& service);
 [[nodiscard]] std::string history_table(const services::ServiceStatus& service);
 
 }  // namespace meseta::cli

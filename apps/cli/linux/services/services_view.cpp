@@ -23,7 +23,7 @@ bool ServicesView::has_unknown_instance(const std::string& name) const {
 ServicesView view_from(Json space) {
   ServicesView view{.space = text_in(space, "namespace"),
                     .framework_id = text_in(space, "framework_id"),
-                    .listed = is_set(space, "listed"),
+                    .listings_current = is_set(space, "listed"),
                     .problems = texts_in(space, "problems")};
   for (const Json one : list_in(space, "unknown_instances")) {
     view.unknown_instances.push_back({text_in(one, "task"), text_in(one, "agent_id")});

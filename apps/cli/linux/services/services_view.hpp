@@ -22,10 +22,10 @@ struct ServicesView {
 
   std::string space;  // The name of the namespace, or empty for a state folder.
   std::string framework_id;
-  bool listed = true;      // True if the listings are up to date.
-  bool ending = false;     // True if the scheduler has no services left but has not ended yet.
-  bool abandoned = false;  // True if no scheduler is running in the state folder.
-  bool silent = false;     // True if no master answered. Only `problems` is set in that case.
+  bool listings_current = true;  // True if the listings are up to date.
+  bool ending = false;      // True if the scheduler has no services left but has not ended yet.
+  bool abandoned = false;   // True if no scheduler is running in the state folder.
+  bool unanswered = false;  // True if no master answered. Only `problems` is set in that case.
   std::vector<std::string> problems;
   std::vector<Unknown> unknown_instances;
   std::vector<Unknown> unknown_volumes;

@@ -19,30 +19,30 @@ Result<convert::Conversion> convert_if_compose(ServicesFile& file, const Compose
   foreign.namespace_name = choice.named_space;
   foreign.default_namespace = choice.named_space.empty() ? choice.login_space : choice.named_space;
   foreign.with_project = choice.with_project;
-  foreign.single_file = choice.alone;
+  foreign.single_file = choice.single_file;
   foreign.asks_cluster = true;
-  auto made = convert::convert_file(foreign);
-  if (made) file.text = made->text;
-  return made;
+  auto conversion = convert::convert_file(foreign);
+  if (conversion) file.text = conversion->text;
+  return conversion;
 }
 
-Result<void> refuse_obstacles(const std::string& file, const std::vector<std::string>& obstacles) {
-  if (obstacles.empty()) return {};
-  for (const std::string& one : obstacles) complain(one);
+Result<void> refuse_problems(const std::string& file, const std::vector<std::string>& problems) {
+  if (problems.empty()) return {};
+  for (const std::string& one : problems) complain(one);
   return refuse(file + ": this Compose file would not work; fix the problems listed above, " +
                 "or edit the result of `meseta convert`");
 }
 
 Result<StackFile> read_stack_file(ServicesFile file, const ComposeChoice& choice) {
-  return without_obstacles(read_with_obstacles(std::move(file), choice));
+  return without_problems(read_with_problems(std::move(file), choice));
 }
 
-Result<StackFile> without_obstacles(Result<StackFile> read) {
-  if (read) TRY(refuse_obstacles(read->file.name, read->obstacles));
+Result<StackFile> without_problems(Result<StackFile> read) {
+  if (read) TRY(refuse_problems(read->file.name, read->problems));
   return read;
 }
 
-Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& choice) {
+Result<StackFile> read_with_problems(ServicesFile file, const ComposeChoice& choice) {
   const auto text = file.text.empty() ? read_named_file(file.name) : file.text;
   TRY(text);
   file.text = *text;
@@ -52,7 +52,7 @@ Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& ch
   const auto has_cure = [&](const std::string& one) { return converted->exemptions.contains(one); };
   if (!std::ranges::all_of(converted->problems, has_cure)) {
     return StackFile{.file = std::move(file),
-                     .obstacles = std::move(converted->problems),
+                     .problems = std::move(converted->problems),
                      .further_inputs = std::move(converted->extra_inputs)};
   }
   std::vector<std::string> unused;
@@ -63,23 +63,23 @@ Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& ch
                                ": only simulations use these keys: " + join_texts(unused, ", "));
   std::error_code ignored;
   const fs::path path = fs::absolute(file.name, ignored).lexically_normal();
-  StackFile made{.stack = *std::move(stack),
-                 .file = std::move(file),
-                 .folder = path.parent_path(),
-                 .notes = std::move(converted->notes),
-                 .compose_text = converted->text.empty() ? "" : *text,
-                 .cures = std::move(converted->exemptions),
-                 .further_inputs = std::move(converted->extra_inputs),
-                 .is_alone = choice.alone};
-  if (const auto done =
-          load_service_sources(made.stack, sources_on_disk(made.folder, made.sources));
+  StackFile stack_file{.stack = *std::move(stack),
+                       .file = std::move(file),
+                       .folder = path.parent_path(),
+                       .notes = std::move(converted->notes),
+                       .compose_text = converted->text.empty() ? "" : *text,
+                       .curable_problems = std::move(converted->exemptions),
+                       .further_inputs = std::move(converted->extra_inputs),
+                       .is_single_file = choice.single_file};
+  if (const auto done = load_service_sources(
+          stack_file.stack, sources_on_disk(stack_file.folder, stack_file.sources));
       !done) {
-    return refuse(made.file.name + ": " + done.error().message);
+    return refuse(stack_file.file.name + ": " + done.error().message);
   }
-  if (const auto done = load_listing_templates(made.stack, path); !done) {
-    return refuse(made.file.name + ": listings: " + done.error().message);
+  if (const auto done = load_listing_templates(stack_file.stack, path); !done) {
+    return refuse(stack_file.file.name + ": listings: " + done.error().message);
   }
-  return made;
+  return stack_file;
 }
 
 Result<services::Stack> read_stack(const std::string& path,

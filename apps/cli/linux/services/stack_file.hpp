@@ -27,14 +27,14 @@ struct StackFile {
   std::string compose_text = {};
   // Problems found by the Compose conversion that do not apply if the cluster already has the data.
   // Each problem's text maps to the volume mount whose existence resolves the problem.
-  std::multimap<std::string, convert::Conversion::Exemption> cures = {};
+  std::multimap<std::string, convert::Conversion::Exemption> curable_problems = {};
   // All problems that prevent the Compose file from working, if at least one of them is not in
-  // `cures`. In that case `stack` is empty.
-  std::vector<std::string> obstacles = {};
+  // `curable_problems`. In that case `stack` is empty.
+  std::vector<std::string> problems = {};
   // The inputs besides the file itself, such as override files. See convert::Conversion.
   std::vector<std::string> further_inputs = {};
-  // True if the Compose file was read without other Compose files. See ComposeChoice::alone.
-  bool is_alone = false;
+  // True if the Compose file was read without other Compose files. See ComposeChoice::single_file.
+  bool is_single_file = false;
 };
 
 // The options for converting a Compose file, mainly the choice of its namespace.
@@ -47,26 +47,27 @@ struct ComposeChoice {
   std::string login_space;
   // Whether the conversion includes the project. It is false for a master older than 0.4.0.
   bool with_project = true;
-  bool alone = false;  // True to read the file as release 0.3.0 did, without other Compose files.
+  bool single_file =
+      false;  // True to read the file as release 0.3.0 did, without other Compose files.
 };
 
 // If `file.text` is a Compose file, converts it and replaces `file.text` with the resulting
 // services file.
 [[nodiscard]] Result<convert::Conversion> convert_if_compose(ServicesFile& file,
                                                              const ComposeChoice& choice);
-// Prints each of `obstacles`, the reasons why a Compose file would not work, and returns an error.
+// Prints each of `problems`, the reasons why a Compose file would not work, and returns an error.
 // Succeeds if there are no obstacles.
-[[nodiscard]] Result<void> refuse_obstacles(const std::string& file,
-                                            const std::vector<std::string>& obstacles);
+[[nodiscard]] Result<void> refuse_problems(const std::string& file,
+                                           const std::vector<std::string>& problems);
 
 // Reads a services file or a Compose file. If `file.text` is empty, the text is read from the path
 // `file.name`.
 [[nodiscard]] Result<StackFile> read_stack_file(ServicesFile file,
                                                 const ComposeChoice& choice = {});
-// These are the two steps of read_stack_file(). read_with_obstacles() returns the obstacles in its
-// result, and without_obstacles() prints them and turns them into an error.
-[[nodiscard]] Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& choice);
-[[nodiscard]] Result<StackFile> without_obstacles(Result<StackFile> read);
+// These are the two steps of read_stack_file(). read_with_problems() returns the obstacles in its
+// result, and without_problems() prints them and turns them into an error.
+[[nodiscard]] Result<StackFile> read_with_problems(ServicesFile file, const ComposeChoice& choice);
+[[nodiscard]] Result<StackFile> without_problems(Result<StackFile> read);
 [[nodiscard]] Result<services::Stack> read_stack(const std::string& path,
                                                  const std::vector<std::string>& overrides);
 // Returns the absolute path that identifies the file across runs of `meseta up`, or an empty string

@@ -24,7 +24,7 @@ constexpr std::chrono::milliseconds kEmptyAnswerPause{20};
 
 }  // namespace
 
-bool LogOptions::is_past() const { return until && utc_now() > *until; }
+bool LogOptions::is_past_until() const { return until && utc_now() > *until; }
 
 Result<void> TaskLines::find_start() {
   const auto offset_at = [&](std::int64_t time) {
@@ -68,7 +68,7 @@ Result<void> TaskLines::fetch(std::size_t length) {
   size_ = part->size;
   if (length == 0) return {};
   if (!part->size && !part->data.empty()) lacks_times_ = true;
-  if (lacks_times_ && options_.has_window()) is_over_ = true;
+  if (lacks_times_ && options_.has_window()) has_ended_ = true;
   const std::int64_t time = time_of_next();
   // The response can have a different offset than requested: a later one if the agent has removed
   // the beginning of the file, or an earlier one if the task has truncated the file.
@@ -100,7 +100,7 @@ Result<void> TaskLines::begin_reading() {
 void TaskLines::begin(const Round& round) {
   round_ = round;
   const std::int64_t before = due_end_ = round_end_;
-  outcome_ = is_over_ ? Result<void>() : begin_reading();
+  outcome_ = has_ended_ ? Result<void>() : begin_reading();
   has_grown_ = round_end_ != before;
   if (round.is_last) due_end_ = round_end_;
 }
@@ -111,7 +111,7 @@ std::int64_t TaskLines::time_of_next() {
 }
 
 std::optional<TaskLines::Line> TaskLines::next() {
-  for (bool has_more = true; !is_over_ && offset_ < round_end_;) {
+  for (bool has_more = true; !has_ended_ && offset_ < round_end_;) {
     const std::size_t kept = buffer_.size() - at_;
     const std::size_t end = buffer_.find('\n', at_);
     if (end == std::string::npos && kept < kLogLineMax) {
@@ -124,14 +124,14 @@ std::optional<TaskLines::Line> TaskLines::next() {
     }
     const Line line{time_of_next(), end == std::string::npos ? kept : end + 1 - at_,
                     offset_ < due_end_};
-    is_over_ = options_.until && line.time > *options_.until;
-    if (!is_over_ && line.time >= options_.since.value_or(0)) return line;
-    pass(line, true);
+    has_ended_ = options_.until && line.time > *options_.until;
+    if (!has_ended_ && line.time >= options_.since.value_or(0)) return line;
+    consume(line, true);
   }
   return std::nullopt;
 }
 
-void TaskLines::pass(const Line& line, bool is_continued) {
+void TaskLines::consume(const Line& line, bool is_continued) {
   at_ += line.size;
   offset_ += static_cast<std::int64_t>(line.size);
   continued_ = is_continued && buffer_[at_ - 1] != '\n' ? std::optional(line.time) : std::nullopt;
@@ -146,7 +146,7 @@ void TaskLines::print(const Line& line) {
     text += stamp_.second;
   }
   text.append(buffer_, at_, line.size);
-  pass(line, prefix_.empty());
+  consume(line, prefix_.empty());
   if (!prefix_.empty() && text.back() != '\n') text += '\n';
   if (stream_.to != stdout) std::fflush(stdout);
   std::fwrite(text.data(), 1, text.size(), stream_.to);

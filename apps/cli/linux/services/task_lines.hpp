@@ -30,7 +30,7 @@ struct LogStream {
 
   // Returns true if the HTTP `status` from the agent should be ignored. A task can delete its
   // `stderr` file, and its standard output should still be printed.
-  [[nodiscard]] bool may_lack(unsigned status) const { return to == stderr && status == 404; }
+  [[nodiscard]] bool may_ignore(unsigned status) const { return to == stderr && status == 404; }
 };
 
 struct LogOptions {
@@ -45,7 +45,7 @@ struct LogOptions {
   [[nodiscard]] bool has_window() const { return since || until; }
   [[nodiscard]] bool needs_times() const { return timestamps || has_window(); }
   // Returns true if the time in --until has passed, so that no future output is needed.
-  [[nodiscard]] bool is_past() const;
+  [[nodiscard]] bool is_past_until() const;
 };
 
 class TaskLines {
@@ -93,7 +93,7 @@ class TaskLines {
   [[nodiscard]] std::optional<Line> next();
   [[nodiscard]] std::int64_t time_of_next();
   void print(const Line& line);
-  void pass(const Line& line, bool is_continued);
+  void consume(const Line& line, bool is_continued);
 
   TaskOutput output_;
   LogStream stream_;
@@ -116,7 +116,7 @@ class TaskLines {
   bool has_start_ = false;
   bool has_grown_ = false;
   bool lacks_times_ = false;
-  bool is_over_ = false;
+  bool has_ended_ = false;
 };
 
 // Returns the message for a task whose output has no timestamps although --since, --until or

@@ -35,7 +35,7 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr const char* kUsualLease = "10s";
+constexpr const char* kDefaultLease = "10s";
 
 const CommandLine kUpLine{
     .command = "up",
@@ -69,7 +69,7 @@ const CommandLine kUpLine{
          .help = "Lease of the leading scheduler. A scheduler that hangs is replaced after a "
                  "little more than twice this time.",
          .range = "1s to 20s",
-         .standard = kUsualLease}}};
+         .standard = kDefaultLease}}};
 
 // Fails unless `masters` belong to the cluster in which the folder's services already run.
 Result<void> check_same_cluster(const StateFolder& folder, const FrameworkRegistration& known,
@@ -116,7 +116,7 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
   }
   const auto name = framework_name_in(flags);
   TRY(name);
-  const auto lease = duration_in(flags, "leader-timeout", kUsualLease, {"1s", "20s"});
+  const auto lease = duration_in(flags, "leader-timeout", kDefaultLease, {"1s", "20s"});
   TRY(lease);
   auto query = MasterQuery::of(flags);
   TRY(query);
@@ -137,7 +137,7 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
 
 // Runs the scheduler in this process, and then exits. It skips destructors, because other threads
 // may still be waiting for a master.
-[[noreturn]] void be_scheduler(const StateFolder& folder, ServicesScheduler::Options options) {
+[[noreturn]] void run_scheduler(const StateFolder& folder, ServicesScheduler::Options options) {
   reload_on_sighup();
   ServicesScheduler scheduler(folder, std::move(options));
   const auto ran = scheduler.run();
@@ -167,7 +167,7 @@ Result<void> detach_scheduler(const StateFolder& folder, ServicesScheduler::Opti
   dup2(log, STDOUT_FILENO);
   dup2(log, STDERR_FILENO);
   closefrom(STDERR_FILENO + 1);
-  be_scheduler(folder, std::move(options));
+  run_scheduler(folder, std::move(options));
 }
 
 void mention_own_scheduler(const Flags& flags, const StateFolder& folder) {
@@ -204,27 +204,29 @@ Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std
     if (flags.has("detach")) return detach_scheduler(*folder, *std::move(options));
     if (flags.has("wait"))
       complain("warning: --wait does not end this `up`, which becomes the scheduler; add -d");
-    be_scheduler(*folder, *std::move(options));
+    run_scheduler(*folder, *std::move(options));
   });
 }
 
 // Before the change is made, lists the data that the services would lose access to, and asks for
 // confirmation if necessary.
 Result<void> announce_data(const Flags& flags, SchedulerLink& link, const StackFile& file,
-                           const AskedChange& asked) {
+                           const RequestedChange& asked) {
   const auto has_data = [](const services::ServiceSpec& one) {
     return !one.task.data.empty() || !one.task.container.data_owner.empty();
   };
-  if (file.cures.empty() && std::ranges::none_of(file.stack.services, has_data)) return {};
+  if (file.curable_problems.empty() && std::ranges::none_of(file.stack.services, has_data))
+    return {};
   auto preview = link.preview(asked);
   TRY(preview);
   for (std::string& line : data_under_other_names(link, file.stack, *preview))
     preview->left_behind.push_back(std::move(line));
-  TRY(check_cures(file, preview->after));
+  TRY(check_problems_resolved(file, preview->after));
   if (!flags.has("dry-run")) {
-    return guard_loss(
-        "up", flags,
-        {.action = "Deploy the file", .fate = "leaves data behind", .data = preview->left_behind});
+    return guard_loss("up", flags,
+                      {.action = "Deploy the file",
+                       .consequence = "leaves data behind",
+                       .data = preview->left_behind});
   }
   for (const std::string& line : preview->left_behind)
     complain(without_controls("warning: " + line));
@@ -263,13 +265,13 @@ Result<int> up_with_file(const Flags& flags, const std::string& path) {
   TRY(read);
   const auto fitted = fit_to_cluster(flags, *read);
   // Report problems in the file first, even if the failure was that no master answered.
-  if (!fitted) TRY(check_cures(*read, std::nullopt));
+  if (!fitted) TRY(check_problems_resolved(*read, std::nullopt));
   for (const std::string& note : read->notes) complain(note);
   TRY(fitted);
   const auto link = link_for_up(flags, read->stack.space);
   TRY(link);
   warn_of_risks(read->stack, !read->stack.space.empty());
-  AskedChange asked = change_of_file(*read);
+  RequestedChange asked = change_of_file(*read);
   TRY(announce_data(flags, **link, *read, asked));
   TRY(choose_logins(flags, **link, asked));
   TRY(choose_images(flags, **link, asked));
@@ -326,7 +328,7 @@ Result<int> up_without_file(const Flags& flags) {
     return refuse("there are no services in " + folder->path() +
                   "; start some with `meseta up FILE`");
   }
-  if (!flags.has("detach")) be_scheduler(*folder, *std::move(options));
+  if (!flags.has("detach")) run_scheduler(*folder, *std::move(options));
   TRY(detach_scheduler(*folder, *std::move(options)));
   return Met;
 }

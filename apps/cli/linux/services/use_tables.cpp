@@ -56,7 +56,7 @@ std::string sidecar_restarts_text(const ServiceUse& use) {
 // Reassigns the measured volumes in `all` to the services that own them according to `view`. The
 // master does not know the services of a state folder, so it lists each volume under the service
 // name in the volume's id, which is wrong if the service was renamed.
-void give_volumes_to_their_services(const ServicesView& view, std::vector<ServiceUse>& all) {
+void reassign_volumes(const ServicesView& view, std::vector<ServiceUse>& all) {
   std::multimap<std::string, VolumeUse> volumes;
   std::map<std::string, ServiceUse> by_name;
   for (ServiceUse& use : all) {
@@ -86,7 +86,7 @@ struct AdvisedService {
 struct AllAdvice {
   std::vector<AdvisedService> rows;
   // The number of services that have not been measured long enough to lower their requests.
-  std::uint64_t seen_little = 0;
+  std::uint64_t barely_measured = 0;
 };
 
 AllAdvice advice_of_views(const std::vector<ServicesView>& views) {
@@ -100,7 +100,7 @@ AllAdvice advice_of_views(const std::vector<ServicesView>& views) {
       const auto is_known = [](const UsePeaks& one) {
         return one.measured_for >= kDownsizeHistoryMin;
       };
-      if (service.state != "down" && std::ranges::none_of(peaks, is_known)) ++all.seen_little;
+      if (service.state != "down" && std::ranges::none_of(peaks, is_known)) ++all.barely_measured;
     }
   }
   return all;
@@ -137,14 +137,15 @@ Result<void> add_use_to(std::vector<ServicesView>& views, const MasterQuery& mas
     if (first.framework_id.empty()) return {};
     query += "&framework_id=" + percent_encoded(first.framework_id);
   }
-  MasterQuery master = first.space.empty() ? masters.hurried(kFolderUseTimeout) : masters.copy();
+  MasterQuery master =
+      first.space.empty() ? masters.with_timeout(kFolderUseTimeout) : masters.copy();
   auto all = ask_for_use(master, query);
   TRY(all);
   for (ServicesView& view : views) {
     for (const ServiceUse& one : *all) {
       if (one.framework_id == view.framework_id) view.use.push_back(one);
     }
-    if (view.space.empty()) give_volumes_to_their_services(view, view.use);
+    if (view.space.empty()) reassign_volumes(view, view.use);
     std::erase_if(view.use, [&](const ServiceUse& one) { return view.find(one.name) == nullptr; });
   }
   return {};
@@ -204,8 +205,8 @@ std::string advice_text(const std::vector<ServicesView>& views, bool name_spaces
   std::string text = all.rows.empty()
                          ? "No advice.\n"
                          : shown_table(std::move(rows), columns) + "\n" + balance_text(all.rows);
-  if (all.seen_little == 0) return text;
-  return text + "This leader has measured " + counted(all.seen_little, "service") +
+  if (all.barely_measured == 0) return text;
+  return text + "This leader has measured " + counted(all.barely_measured, "service") +
          " for less than an hour, which is too short to advise a lower request.\n";
 }
 

@@ -40,7 +40,7 @@ std::map<std::string, std::set<std::string>> users_of_registries(const services:
   return users;
 }
 
-Result<void> add_user_logins(const Flags& flags, AskedChange& asked) {
+Result<void> add_user_logins(const Flags& flags, RequestedChange& asked) {
   const auto usual = default_registry_in(flags);
   TRY(usual);
   const std::string config = docker_config_of_user();
@@ -99,7 +99,7 @@ Result<void> check_no_login_flags(const Flags& flags) {
   return {};
 }
 
-Result<void> choose_logins(const Flags& flags, SchedulerLink& link, AskedChange& asked) {
+Result<void> choose_logins(const Flags& flags, SchedulerLink& link, RequestedChange& asked) {
   const bool sends = flags.has(kSendsLogins);
   const bool forgets = flags.has(kForgetsLogins);
   if (!sends && !forgets) return {};
@@ -107,7 +107,7 @@ Result<void> choose_logins(const Flags& flags, SchedulerLink& link, AskedChange&
     return refuse("expected either --with-registry-auth or --forget-registry-auth, not both");
   const auto preview = link.preview(asked);
   TRY(preview);
-  if (!preview->takes_logins) {
+  if (!preview->accepts_logins) {
     return refuse("the master is too old for --" +
                   std::string(sends ? kSendsLogins : kForgetsLogins) +
                   "; upgrade it, or give the agents --docker-config");

@@ -21,6 +21,6 @@ namespace meseta::cli {
 // Applies --with-registry-auth or --forget-registry-auth to the change `asked`. Prints a warning
 // for each registry for which the user has no login.
 [[nodiscard]] Result<void> choose_logins(const Flags& flags, SchedulerLink& link,
-                                         AskedChange& asked);
+                                         RequestedChange& asked);
 
 }  // namespace meseta::cli

@@ -7,17 +7,17 @@ namespace meseta::cli {
 
 std::vector<std::string> WarningLines::next(
     const std::vector<const services::ServiceStatus*>& services) {
-  std::map<std::string, std::vector<std::string>> news;
+  std::map<std::string, std::vector<std::string>> unreported;
   for (const services::ServiceStatus* const service : services) {
     for (const services::ConditionStatus& one : service->conditions) {
       if (one.in_detail) continue;
       const std::string text = to_string(one);
-      if (named_[text].insert(service->name).second) news[text].push_back(service->name);
+      if (reported_[text].insert(service->name).second) unreported[text].push_back(service->name);
     }
   }
   std::vector<std::string> lines;
-  lines.reserve(news.size());
-  for (const auto& [text, names] : news)
+  lines.reserve(unreported.size());
+  for (const auto& [text, names] : unreported)
     lines.push_back(first_names(names, names.size()) + ": " + text);
   return lines;
 }

@@ -20,7 +20,7 @@ class WarningLines {
 
  private:
   // For each condition text, the services for which it has already been returned.
-  std::map<std::string, std::set<std::string>> named_;
+  std::map<std::string, std::set<std::string>> reported_;
 };
 
 }  // namespace meseta::cli

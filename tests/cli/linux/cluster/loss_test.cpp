@@ -19,20 +19,21 @@ TEST(Loss, TheRulesHoldInEachCombination) {
   for (unsigned number = 0; number < 128; ++number) {
     const std::bitset<7> is(number);
     SCOPED_TRACE(is.to_string());
-    Loss loss{.action = "Act", .fate = "ends", .alternative = "MOVE", .way_back = "RETURN"};
+    Loss loss{
+        .action = "Act", .consequence = "ends", .alternative = "MOVE", .recovery_advice = "RETURN"};
     if (is[0]) loss.data = {"DATA"};
-    if (is[1]) loss.evident = {"TASKS"};
-    if (is[2]) loss.doubt = "DOUBT";
+    if (is[1]) loss.other_items = {"TASKS"};
+    if (is[2]) loss.incomplete_reason = "DOUBT";
     if (is[3]) loss.missing_flag = "--force";
-    const Consent consent{.says_yes = is[5], .at_terminal = is[6]};
+    const Consent consent{.has_yes_flag = is[5], .at_terminal = is[6]};
     const GuardAnswer answer = answer_to(loss, is[4] ? Effect::Destroys : Effect::Ends, consent);
 
     const bool is_promised = is[3] || is[4];
     const bool loses = is[0] || is[1] || is[2] || is_promised;
-    EXPECT_EQ(answer.kind == Kind::Ask, loses && consent.at_terminal && !consent.says_yes);
+    EXPECT_EQ(answer.kind == Kind::Ask, loses && consent.at_terminal && !consent.has_yes_flag);
     EXPECT_EQ(answer.kind == Kind::Refuse,
-              is_promised && !consent.at_terminal && !consent.says_yes);
-    const bool stops = answer.kind != Kind::GoOn;
+              is_promised && !consent.at_terminal && !consent.has_yes_flag);
+    const bool stops = answer.kind != Kind::Proceed;
     EXPECT_EQ(has(answer.notice, "DATA"), is[0]);
     EXPECT_EQ(has(answer.notice, "RETURN"), is[0]);
     EXPECT_EQ(has(answer.notice, "DOUBT"), is[2]);
@@ -44,7 +45,7 @@ TEST(Loss, TheRulesHoldInEachCombination) {
 
 TEST(Loss, ARefusalListsTheDataAndTheWayToKeepThemBeforeTheFlag) {
   const GuardAnswer answer = answer_to({.action = "Leave",
-                                        .fate = "deletes for good",
+                                        .consequence = "deletes for good",
                                         .data = {"shop/db\x1b"},
                                         .alternative = "Move them.",
                                         .missing_flag = "--force"},

@@ -14,7 +14,7 @@ class Diagnosing : public ::testing::Test {
     for (const char* const name : {"standby", "leader", "agent"}) {
       cluster_.daemons.push_back({.name = name,
                                   .is_master = name[0] != 'a',
-                                  .leads = name[0] == 'l',
+                                  .is_leader = name[0] == 'l',
                                   .version = "1",
                                   .metrics = {{"system/time_secs", kNoon},
                                               {"security/tls/certificate_start_secs", kNoon - kDay},
@@ -80,9 +80,9 @@ TEST_F(Diagnosing, OldBackupsVersionsAndAStoreThatFillsAreFound) {
 
 TEST_F(Diagnosing, WhatNobodyHasMeasuredIsNotCalledSound) {
   for (DaemonReadings& one : cluster_.daemons) one.metrics.clear();
-  agent().silence = "timeout";
-  cluster_.of_services = {{"web", {.kind = "suspect", .severity = "error"}},
-                          {"db", {.kind = "not_enforced", .severity = "warning"}}};
+  agent().no_answer_reason = "timeout";
+  cluster_.service_conditions = {{"web", {.kind = "suspect", .severity = "error"}},
+                                 {"db", {.kind = "not_enforced", .severity = "warning"}}};
   EXPECT_EQ(found(), "silent agent;suspect web;");
   EXPECT_EQ(diagnose(cluster_).notes.size(), 1U);
   EXPECT_EQ(diagnose(cluster_).unchecked.size(), 4U);

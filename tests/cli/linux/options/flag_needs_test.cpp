@@ -17,7 +17,7 @@ std::string needs_of(const std::string& argument, const std::string& containeriz
                      const std::string& isolation) {
   const std::vector<std::string> arguments{argument};
   const auto idle =
-      idle_flags(parse_flags(agent_line(), arguments).value(), containerizers, isolation);
+      ineffective_flags(parse_flags(agent_line(), arguments).value(), containerizers, isolation);
   return idle.empty() ? "" : idle.front().needs;
 }
 

@@ -78,15 +78,15 @@ TEST_F(ImportPlans, TheVolumeGrowsOnlyIfTheArchiveAndTheOtherFoldersNeedIt) {
 TEST_F(ImportPlans, AServiceWithDataComesBeforeAVolumeOfItsName) {
   services::ServiceStatus other = db;
   other.name = "uploads";
-  EXPECT_EQ(keeper_of_volume({db, {.name = "rows"}}, "rows"), "db");
-  EXPECT_EQ(keeper_of_volume({db, other}, "uploads"), "");
-  EXPECT_FALSE(keeper_of_volume({db, other}, "rows"));
+  EXPECT_EQ(owner_of_volume({db, {.name = "rows"}}, "rows"), "db");
+  EXPECT_EQ(owner_of_volume({db, other}, "uploads"), "");
+  EXPECT_FALSE(owner_of_volume({db, other}, "rows"));
 }
 
 TEST_F(ImportPlans, AVolumeAlsoHasTheNameThatDockerGivesIt) {
   db.project.name = "my-shop";
-  EXPECT_EQ(keeper_of_volume({db}, "my_shop_rows"), "db");
-  EXPECT_EQ(keeper_of_volume({db}, "wiki_rows"), "");
+  EXPECT_EQ(owner_of_volume({db}, "my_shop_rows"), "db");
+  EXPECT_EQ(owner_of_volume({db}, "wiki_rows"), "");
 }
 
 }  // namespace

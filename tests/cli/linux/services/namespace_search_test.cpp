@@ -43,7 +43,7 @@ TEST(NamespaceSearch, BesideAFolderInUseOnlyTheOneNamespaceWithANamedServiceIsTa
     search.folder = "/state";
     search.masters = "m:5050";
     const OtherNamespaces others = other_namespaces(search);
-    return others.taken + "|" + others.hint;
+    return others.chosen + "|" + others.hint;
   };
   const std::string stays = "|using the state folder /state; for the namespaces";
   EXPECT_EQ(found({.visible = blog_and_shop(), .services = {"db"}}), "shop|");
