@@ -12,7 +12,7 @@ namespace meseta::test {
 
 namespace {
 
-constexpr std::uint32_t kWakingsMax = 100'000;
+constexpr std::uint32_t kWakeupsMax = 100'000;
 
 // This class must override every callback of SchedulerPolicy. Otherwise a replay, which calls the
 // policy directly, would differ from the test. Only prefetch() is omitted, because it does not
@@ -70,9 +70,9 @@ class GuardedPolicy final : public SchedulerPolicy, public Invariants {
     guard("calls_queued", [&] { policy_.calls_queued(warning, now, calls); });
   }
   void woken(Time now, Calls& calls) override {
-    wakings_ = now == woken_at_ ? wakings_ + 1 : 0;
+    wakeups_ = now == woken_at_ ? wakeups_ + 1 : 0;
     woken_at_ = now;
-    if (wakings_ == kWakingsMax && !exception_) {
+    if (wakeups_ == kWakeupsMax && !exception_) {
       exception_ =
           "woken() keeps asking to be woken at the current time, so the clock cannot advance";
       story_.add(*exception_);
@@ -123,7 +123,7 @@ class GuardedPolicy final : public SchedulerPolicy, public Invariants {
   StoryWriter& story_;
   std::optional<std::string>& exception_;
   Time woken_at_;
-  std::uint32_t wakings_ = 0;  // The number of repeated calls of woken() at the time `woken_at_`.
+  std::uint32_t wakeups_ = 0;  // The number of repeated calls of woken() at the time `woken_at_`.
 };
 
 }  // namespace

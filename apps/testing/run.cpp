@@ -23,7 +23,7 @@ namespace {
 // The name under which the policy of the current run is registered, because the simulator finds
 // custom policies by name. Using a fixed name leaves the framework's own name available for
 // add_policy().
-constexpr const char* kLentPolicy = "lent-by-a-test";
+constexpr const char* kTestedPolicyName = "lent-by-a-test";
 
 class NoFiles final : public FileReader {
  public:
@@ -67,7 +67,7 @@ bool is_about_all_outages(const Goal& goal) { return is_about_outages(goal) && !
 
 // Returns a message if a permanent fault makes it impossible for any policy to pass, and otherwise
 // an empty string.
-std::string lasting_fault(const World& world) {
+std::string permanent_fault_message(const World& world) {
   if (world.faults().active() == 0) return "";
   if (world.leader() == nullptr) return "a fault that never heals leaves no master";
   return world.scheduler(0) == nullptr ? "a fault that never heals keeps the framework down" : "";
@@ -77,18 +77,18 @@ class TestRun {
  public:
   TestRun(const Scenario& scenario, SchedulerPolicy& policy)
       : scenario_(scenario), policy_(policy) {
-    [[maybe_unused]] static const bool kAdded = add_lent_policy();
-    CHECK(present == nullptr);
-    present = this;
+    [[maybe_unused]] static const bool kAdded = register_policy();
+    CHECK(current == nullptr);
+    current = this;
   }
   TestRun(const TestRun&) = delete;
   TestRun& operator=(const TestRun&) = delete;
-  ~TestRun() { present = nullptr; }
+  ~TestRun() { current = nullptr; }
 
   Outcome run() {
     NoFiles files;
     const auto parsed =
-        parse_scenario(scenario_text(scenario_, kLentPolicy), "scenario", {}, files);
+        parse_scenario(scenario_text(scenario_, kTestedPolicyName), "scenario", {}, files);
     if (!parsed) return invalid(parsed.error().message);
     auto goals = parse_goals(*parsed);
     if (!goals) return invalid(goals.error().message);
@@ -101,7 +101,7 @@ class TestRun {
     world.add_checker(story_);
     world.add_checker(running_);
     world.assemble();
-    world.run_until(world.start() + first_look(scenario_));
+    world.run_until(world.start() + first_check_time(scenario_));
     // Wait for the first task. If the faults have kept the policy from launching anything, it would
     // trivially agree with the cluster.
     while (!story_.any_task_started() && !world.over()) {
@@ -112,7 +112,7 @@ class TestRun {
     recovery.hold(world.start() + *parsed->duration);
     // Check agreement and goals now. The end of the run can fall between a launch and its update,
     // so it is used only for outage goals.
-    const Look look{views_.disagreement(world), recovery.goals()};
+    const Observation look{views_.disagreement(world), recovery.goals()};
     if (std::ranges::any_of(goals_, is_about_all_outages)) world.run();
     Outcome outcome = judge(world, census, look);
     if (!outcome.passed() && !world.over()) {
@@ -127,15 +127,15 @@ class TestRun {
 
  private:
   // The state of the cluster and of the goals at one moment.
-  struct Look {
+  struct Observation {
     std::string disagreement;
     std::vector<Recovery::JudgedGoal> goals;
   };
 
-  static bool add_lent_policy() {
-    add_policy(kLentPolicy, [] {
-      CHECK(present != nullptr);
-      return guard_policy(present->policy_, present->story_, present->exception_);
+  static bool register_policy() {
+    add_policy(kTestedPolicyName, [] {
+      CHECK(current != nullptr);
+      return guard_policy(current->policy_, current->story_, current->exception_);
     });
     return true;
   }
@@ -154,7 +154,7 @@ class TestRun {
   }
 
   [[nodiscard]] std::vector<Recovery::JudgedGoal> judge_goals(const World& world,
-                                                              const Look& look) const {
+                                                              const Observation& look) const {
     using enum Recovery::JudgedGoal::Status;
     std::vector<Recovery::JudgedGoal> judged = look.goals;
     for (std::size_t i = 0; i < goals_.size(); ++i) {
@@ -172,7 +172,8 @@ class TestRun {
     return judged;
   }
 
-  [[nodiscard]] Outcome judge(const World& world, const Census& census, const Look& look) const {
+  [[nodiscard]] Outcome judge(const World& world, const Census& census,
+                              const Observation& look) const {
     Outcome outcome = unjudged();
     outcome.digest = world.dispatcher().digest().hex();
     // After an exception, any other failure would only be a consequence, so report nothing else.
@@ -183,7 +184,7 @@ class TestRun {
     for (std::string& violation : world.violations()) {
       outcome.broken_rules.push_back({Rule::Invariants, std::move(violation)});
     }
-    if (std::string why = lasting_fault(world); !why.empty()) {
+    if (std::string why = permanent_fault_message(world); !why.empty()) {
       outcome.untested.push_back(std::move(why));
       return outcome;
     }
@@ -209,7 +210,7 @@ class TestRun {
     return outcome;
   }
 
-  static inline TestRun* present = nullptr;
+  static inline TestRun* current = nullptr;
 
   const Scenario& scenario_;
   SchedulerPolicy& policy_;

@@ -60,7 +60,7 @@ AgentClass agent_class_of(const Cluster& cluster) {
   return {.name = "agent", .count = cluster.agents, .resources = cluster.resources};
 }
 
-Duration first_look(const Scenario& scenario) {
+Duration first_check_time(const Scenario& scenario) {
   Duration time = scenario.duration;
   for (const Fault& fault : scenario.faults) {
     // For a fault that never heals, add the recovery time, because the cluster notices the fault
@@ -82,7 +82,7 @@ std::string scenario_text(const Scenario& scenario, const std::string& policy) {
   return yaml_text(yaml_map({
       {"name", yaml_scalar(scenario.framework.name)},
       {"seed", yaml_scalar(std::to_string(scenario.seed))},
-      {"duration", yaml_time(first_look(scenario) + recovery_time())},
+      {"duration", yaml_time(first_check_time(scenario) + recovery_time())},
       {"cluster", yaml_list({yaml_map({{"name", yaml_scalar(agents.name)},
                                        {"count", yaml_scalar(std::to_string(agents.count))},
                                        {"resources", yaml_scalar(agents.resources)}})})},

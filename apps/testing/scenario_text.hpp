@@ -14,7 +14,7 @@ namespace meseta::test {
 
 // Returns the time at which the run starts to check whether the cluster has recovered. This is the
 // end of the scenario's duration, or later if a fault or its effects last longer.
-[[nodiscard]] Duration first_look(const Scenario& scenario);
+[[nodiscard]] Duration first_check_time(const Scenario& scenario);
 
 // Returns the text of the scenario file, without comments. `policy` is the name to write for the
 // framework's policy.

@@ -20,9 +20,9 @@ constexpr Site kLatency{"test.latency"};
 constexpr Site kRunSeed{"test.seed"};
 constexpr Site kLengthen{"test.lengthen"};
 constexpr Site kLength{"test.length"};
-constexpr Site kAim{"test.aim"};
-constexpr Site kAimAfter{"test.aim_after"};
-constexpr Site kAimDelay{"test.aim_delay"};
+constexpr Site kRetime{"test.aim"};
+constexpr Site kRetimeAfter{"test.aim_after"};
+constexpr Site kRetimeDelay{"test.aim_delay"};
 
 constexpr std::array kLatencies{milliseconds(1), milliseconds(20), milliseconds(100),
                                 milliseconds(500)};
@@ -46,19 +46,19 @@ void lengthen_faults(Duration duration, const Choices& choices, std::vector<Faul
 // Moves half of the faults to just after the start of the run, or just after another fault begins
 // or heals, because policies launch tasks at those moments. Many bugs appear only if a fault occurs
 // while a launch is in transit, which a purely random time almost never achieves.
-void aim_faults(const Scenario& scenario, const Choices& choices, std::vector<Fault>& faults) {
+void retime_faults(const Scenario& scenario, const Choices& choices, std::vector<Fault>& faults) {
   // A subscription, an offer and a launch take about this long.
   const Duration window = scenario.cluster.latency * 8 + milliseconds(50);
   for (std::size_t i = 0; i < faults.size(); ++i) {
-    const std::uint64_t aim = choices.below(6, kAim, i, 0);
+    const std::uint64_t aim = choices.below(6, kRetime, i, 0);
     Duration moment;
     if (aim > 2) continue;
     if (aim > 0 && i > 0) {
-      const Fault& earlier = faults[choices.below(i, kAimAfter, i, 0)];
+      const Fault& earlier = faults[choices.below(i, kRetimeAfter, i, 0)];
       moment = earlier.at + (aim == 1 ? Duration{} : earlier.heal.value_or(Duration{}));
     }
     const Duration at =
-        round_down(moment + choices.between({}, window, kAimDelay, i, 0), milliseconds(1));
+        round_down(moment + choices.between({}, window, kRetimeDelay, i, 0), milliseconds(1));
     if (at + faults[i].heal.value_or(Duration{}) <= scenario.duration) faults[i].at = at;
   }
 }
@@ -152,7 +152,7 @@ std::vector<Fault> draw_faults(const Scenario& scenario, const std::vector<Fault
     fault.at = round_down(fault.at, milliseconds(1));
     if (fault.heal) fault.heal = round_down(*fault.heal, milliseconds(1));
   }
-  aim_faults(scenario, Choices(seed), faults);
+  retime_faults(scenario, Choices(seed), faults);
   std::ranges::stable_sort(faults, {}, &Fault::at);
   return faults;
 }

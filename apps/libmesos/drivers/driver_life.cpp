@@ -12,10 +12,10 @@ namespace {
 
 // The memory that is counted for each queued callback in addition to its content.
 constexpr std::size_t kCallbackBytes = 128;
-constexpr std::size_t kCallbackRoomBytes = 256U << 20U;
+constexpr std::size_t kCallbackQueueBytesMax = 256U << 20U;
 constexpr std::size_t kLogLineBytesMax = 2'000;
 constexpr std::chrono::seconds kLateJoinWait(5);
-constexpr std::chrono::milliseconds kTimeBeforeRest(20);
+constexpr std::chrono::milliseconds kIdleDelay(20);
 
 }  // namespace
 
@@ -25,7 +25,7 @@ DriverStatus DriverLife::start(Work connect) {
   const std::lock_guard lock(mutex_);
   if (status_ != DriverStatus::NotStarted) return status_;
   status_ = DriverStatus::Running;
-  calls_back_ = true;
+  callback_thread_runs_ = true;
   std::thread callbacks(&DriverLife::run_callbacks, shared_from_this());
   callback_thread_ = callbacks.get_id();
   callbacks.detach();
@@ -66,7 +66,7 @@ DriverStatus DriverLife::abort(const Work& finish) {
 DriverStatus DriverLife::join() {
   std::unique_lock lock(mutex_);
   const auto is_quiet = [this] {
-    return !calls_back_ || callback_thread_ == std::this_thread::get_id();
+    return !callback_thread_runs_ || callback_thread_ == std::this_thread::get_id();
   };
   if (status_ == DriverStatus::Running) {
     changed_.wait(lock, is_quiet);
@@ -89,7 +89,7 @@ void DriverLife::post(Work callback, std::size_t bytes) {
   if (status_ != DriverStatus::Running || failed_) return;
   callbacks_.push_back({std::move(callback), bytes + kCallbackBytes});
   bytes_ += callbacks_.back().bytes;
-  const bool overflows = bytes_ >= 2 * kCallbackRoomBytes;
+  const bool overflows = bytes_ >= 2 * kCallbackQueueBytesMax;
   lock.unlock();
   posted_.notify_one();
   if (overflows) fail("512 MiB of events are waiting for their callbacks, which are too slow");
@@ -97,8 +97,8 @@ void DriverLife::post(Work callback, std::size_t bytes) {
 
 void DriverLife::wait_for_room() {
   std::unique_lock lock(mutex_);
-  changed_.wait(lock,
-                [this] { return status_ != DriverStatus::Running || bytes_ < kCallbackRoomBytes; });
+  changed_.wait(
+      lock, [this] { return status_ != DriverStatus::Running || bytes_ < kCallbackQueueBytesMax; });
 }
 
 void DriverLife::fail(std::string message, Work finish) {
@@ -123,23 +123,23 @@ void DriverLife::run_callbacks() {
   std::unique_lock lock(mutex_);
   const auto has_work = [this] { return status_ != DriverStatus::Running || !callbacks_.empty(); };
   for (;; lock.lock()) {
-    if (!posted_.wait_for(lock, kTimeBeforeRest, has_work)) {
+    if (!posted_.wait_for(lock, kIdleDelay, has_work)) {
       lock.unlock();
-      listener_->thread_rests();
+      listener_->thread_idle();
       lock.lock();
       posted_.wait(lock, has_work);
     }
     if (status_ != DriverStatus::Running) break;
     const Posted next = std::move(callbacks_.front());
     callbacks_.pop_front();
-    if (bytes_ >= kCallbackRoomBytes) changed_.notify_all();
+    if (bytes_ >= kCallbackQueueBytesMax) changed_.notify_all();
     bytes_ -= next.bytes;
     lock.unlock();
     next.callback();
   }
   // The remaining callbacks may own the driver, so they are destroyed after the lock is released.
   std::deque<Posted> dropped = std::exchange(callbacks_, {});
-  calls_back_ = false;
+  callback_thread_runs_ = false;
   changed_.notify_all();
   lock.unlock();
   dropped.clear();

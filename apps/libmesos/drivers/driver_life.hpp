@@ -40,7 +40,7 @@ class DriverListener {
   virtual void thread_began() {}
   virtual void thread_ends() {}
   // Called on the callback thread when that thread has been idle for 20 ms.
-  virtual void thread_rests() {}
+  virtual void thread_idle() {}
   // Reports a fatal error. This is the last callback, and the driver has already been aborted.
   virtual void error(const std::string& message) = 0;
 };
@@ -89,7 +89,7 @@ class DriverLife : public std::enable_shared_from_this<DriverLife> {
   std::deque<Posted> callbacks_;
   std::size_t bytes_ = 0;
   std::thread::id callback_thread_;
-  bool calls_back_ = false;  // True while the callback thread runs.
+  bool callback_thread_runs_ = false;  // True while the callback thread runs.
   bool failed_ = false;
   std::size_t finishing_ = 0;  // The number of stop() and abort() calls in progress.
 };

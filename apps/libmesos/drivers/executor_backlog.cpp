@@ -32,8 +32,8 @@ bool ends_task(const mesos::v1::TaskStatus& status) {
 
 ExecutorBacklog::ExecutorBacklog(const ExecutorEnvironment& environment)
     : agent_(environment.agent) {
-  blank_.mutable_framework_id()->set_value(environment.framework);
-  blank_.mutable_executor_id()->set_value(environment.executor);
+  call_template_.mutable_framework_id()->set_value(environment.framework);
+  call_template_.mutable_executor_id()->set_value(environment.executor);
 }
 
 // Keeps only the required fields of the task, because the agent reads only the id, and a task's
@@ -55,8 +55,8 @@ Result<std::string> ExecutorBacklog::add_update(mesos::v1::TaskStatus status) {
   status.set_timestamp(now.count());
   status.set_source(mesos::v1::TaskStatus::SOURCE_EXECUTOR);
   status.mutable_agent_id()->set_value(agent_);
-  *status.mutable_executor_id() = blank_.executor_id();
-  Call call = blank_;
+  *status.mutable_executor_id() = call_template_.executor_id();
+  Call call = call_template_;
   call.set_type(Call::UPDATE);
   *call.mutable_update()->mutable_status() = std::move(status);
   TRY(add(std::move(call)));
@@ -64,7 +64,7 @@ Result<std::string> ExecutorBacklog::add_update(mesos::v1::TaskStatus status) {
 }
 
 Result<void> ExecutorBacklog::add_message(const std::string& data) {
-  Call call = blank_;
+  Call call = call_template_;
   call.set_type(Call::MESSAGE);
   call.mutable_message()->set_data(data);
   return add(std::move(call));
@@ -96,8 +96,8 @@ void ExecutorBacklog::acknowledge(const std::string& uuid) {
   sent_.erase(std::remove_if(sent_.begin(), end, settle), end);
 }
 
-std::string ExecutorBacklog::subscribe() {
-  Call call = blank_;
+std::string ExecutorBacklog::subscribe_call() {
+  Call call = call_template_;
   call.set_type(Call::SUBSCRIBE);
   Call::Subscribe& lists = *call.mutable_subscribe();
   for (const auto& [id, task] : tasks_) *lists.add_unacknowledged_tasks() = task;

@@ -32,7 +32,7 @@ class ExecutorBacklog {
 
   // Returns the serialized SUBSCRIBE call, which lists the unacknowledged tasks and updates.
   // Updates that do not fit into the call are queued to be sent again.
-  [[nodiscard]] std::string subscribe();
+  [[nodiscard]] std::string subscribe_call();
   [[nodiscard]] std::vector<std::string> take_unsent();
 
   [[nodiscard]] bool has(const std::string& uuid) const;
@@ -43,7 +43,8 @@ class ExecutorBacklog {
 
   [[nodiscard]] Result<void> add(Call call);
 
-  Call blank_;  // A template for calls, in which only the framework id and the executor id are set.
+  Call call_template_;  // A template for calls, in which only the framework id and the executor id
+                        // are set.
   std::string agent_;
   std::map<std::string, mesos::v1::TaskInfo> tasks_;
   std::deque<Call> sent_;

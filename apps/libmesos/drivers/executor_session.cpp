@@ -15,7 +15,7 @@ namespace meseta::libmesos {
 
 namespace {
 
-constexpr Duration kAgentPatience = seconds(5);
+constexpr Duration kAgentDrainTimeout = seconds(5);
 constexpr Duration kAgentRetry = milliseconds(250);
 // How long the agent may be silent before the subscription counts as lost. The agent sends a
 // heartbeat every 30 minutes.
@@ -45,7 +45,7 @@ Result<std::unique_ptr<RecordStream>> open_events(const HttpClient& agent,
 // Returns the calls to resend if the call in `bytes` may not have arrived. An update is resent,
 // because the agent detects duplicates by their uuid. A message is not resent, because the agent
 // would deliver it twice.
-std::vector<std::string> repeated_if_update(const std::string& bytes) {
+std::vector<std::string> calls_to_resend(const std::string& bytes) {
   mesos::v1::executor::Call call;
   if (call.ParsePartialFromString(bytes) && call.has_update()) return {bytes};
   return {};
@@ -64,23 +64,23 @@ void ExecutorSession::run() {
     fail(environment_.error().message);
   } else if (const auto agent = HttpClient::create(environment_->endpoint, environment_->caller,
                                                    {.record = kAgentSilenceMax})) {
-    keep_subscribed(*agent);
+    maintain_subscription(*agent);
   } else {
     fail("MESOS_AGENT_ENDPOINT: " + agent.error().message);
   }
   const std::lock_guard lock(mutex_);
-  over_ = true;
+  has_ended_ = true;
   changed_.notify_all();
 }
 
-void ExecutorSession::keep_subscribed(const HttpClient& agent) {
+void ExecutorSession::maintain_subscription(const HttpClient& agent) {
   using std::chrono::steady_clock;
   auto lost_at = steady_clock::now();
   std::string logged;
   while (true) {
     const Attempt attempt = subscribe(agent);
     std::unique_lock lock(mutex_);
-    if (over_ || shutting_down_) return;
+    if (has_ended_ || shutting_down_) return;
     const std::string why =
         "No subscription to the agent at " + environment_->endpoint + ": " + attempt.why;
     const bool late = steady_clock::now() - lost_at >= wait_of(environment_->recovery_timeout);
@@ -94,7 +94,7 @@ void ExecutorSession::keep_subscribed(const HttpClient& agent) {
       return shut_down();
     }
     if (std::exchange(logged, why) != why) log_line(why);
-    changed_.wait_for(lock, wait_of(kAgentRetry), [&] { return over_; });
+    changed_.wait_for(lock, wait_of(kAgentRetry), [&] { return has_ended_; });
   }
 }
 
@@ -125,11 +125,11 @@ ExecutorSession::Attempt ExecutorSession::subscribe(const HttpClient& agent) {
   };
   const auto stream = std::make_shared<ApiStream>(ApiStream::Options{.path = "/api/v1/executor"});
   std::unique_lock lock(mutex_);
-  if (over_) return attempt;
+  if (has_ended_) return attempt;
   stream_ = stream;
-  std::string call = backlog_.subscribe();
+  std::string call = backlog_.subscribe_call();
   lock.unlock();
-  attempt.why = stream->run(std::move(call), {open, received, refused, repeated_if_update}).why;
+  attempt.why = stream->run(std::move(call), {open, received, refused, calls_to_resend}).why;
   lock.lock();
   stream_.reset();
   attempt.subscribed = std::exchange(connected_, false);
@@ -141,7 +141,7 @@ void ExecutorSession::handle(const mesos::v1::executor::Event& event) {
   using Event = mesos::v1::executor::Event;
   switch (event.type()) {
     case Event::SUBSCRIBED:
-      return subscribed(event.subscribed());
+      return on_subscribed(event.subscribed());
     case Event::LAUNCH:
       backlog_.add_task(event.launch().task());
       return call_back(&ExecutorListener::launch_task,
@@ -166,7 +166,7 @@ void ExecutorSession::handle(const mesos::v1::executor::Event& event) {
   }
 }
 
-void ExecutorSession::subscribed(const mesos::v1::executor::Event::Subscribed& event) {
+void ExecutorSession::on_subscribed(const mesos::v1::executor::Event::Subscribed& event) {
   connected_ = true;
   flush();
   changed_.notify_all();
@@ -231,7 +231,7 @@ void ExecutorSession::update(const std::string& task_status) {
   if (!uuid) return fail(uuid.error().message);
   flush();
   if (!last) return;
-  changed_.wait_for(lock, wait_of(kAgentPatience),
+  changed_.wait_for(lock, wait_of(kAgentDrainTimeout),
                     [&] { return !connected_ || !backlog_.has(*uuid); });
 }
 
@@ -245,23 +245,23 @@ void ExecutorSession::message(const std::string& data) {
 void ExecutorSession::await_agent() {
   std::unique_lock lock(mutex_);
   changed_.wait(lock, [&] {
-    return connected_ || !registered_ || shutting_down_ || over_ || backlog_.empty();
+    return connected_ || !registered_ || shutting_down_ || has_ended_ || backlog_.empty();
   });
 }
 
 void ExecutorSession::finish() {
   std::unique_lock lock(mutex_);
-  const bool in_time =
-      changed_.wait_for(lock, wait_of(kAgentPatience), [&] { return over_ || backlog_.empty(); });
+  const bool in_time = changed_.wait_for(lock, wait_of(kAgentDrainTimeout),
+                                         [&] { return has_ended_ || backlog_.empty(); });
   if (!backlog_.empty())
     log_line("The driver is stopping before the agent has accepted everything that was sent");
-  over_ = true;
+  has_ended_ = true;
   changed_.notify_all();
   const auto stream = stream_;
   const bool drains = in_time && connected_;
   lock.unlock();
   // Messages are not acknowledged, so also wait until the stream has delivered all its calls.
-  if (drains) static_cast<void>(stream->drained(kAgentPatience));
+  if (drains) static_cast<void>(stream->drained(kAgentDrainTimeout));
   if (stream) stream->close();
 }
 

@@ -45,14 +45,14 @@ class ExecutorSession : public std::enable_shared_from_this<ExecutorSession> {
     bool refused = false;
   };
 
-  void keep_subscribed(const HttpClient& agent);
+  void maintain_subscription(const HttpClient& agent);
   [[nodiscard]] Attempt subscribe(const HttpClient& agent);
   void wait_for_room();
   void fail(const std::string& why);
 
   // The caller of the following functions must hold `mutex_`.
   void handle(const mesos::v1::executor::Event& event);
-  void subscribed(const mesos::v1::executor::Event::Subscribed& event);
+  void on_subscribed(const mesos::v1::executor::Event::Subscribed& event);
   void refuse_group(const mesos::v1::TaskGroupInfo& group);
   void shut_down();
   void flush();
@@ -69,7 +69,7 @@ class ExecutorSession : public std::enable_shared_from_this<ExecutorSession> {
   bool connected_ = false;
   bool registered_ = false;
   bool shutting_down_ = false;
-  bool over_ = false;  // True once the session has ended and will not subscribe again.
+  bool has_ended_ = false;  // True once the session has ended and will not subscribe again.
 };
 
 }  // namespace meseta::libmesos

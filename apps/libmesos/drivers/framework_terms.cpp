@@ -22,19 +22,19 @@ void fill_user_and_hostname(mesos::v1::FrameworkInfo& info) {
 
 }  // namespace
 
-FrameworkTerms::FrameworkTerms(mesos::v1::FrameworkInfo info,
-                               const std::vector<std::string>& suppressed)
+FrameworkSettings::FrameworkSettings(mesos::v1::FrameworkInfo info,
+                                     const std::vector<std::string>& suppressed)
     : info_(std::move(info)), suppressed_(suppressed.begin(), suppressed.end()) {
   if (info_.id().value().empty()) info_.clear_id();
   fill_user_and_hostname(info_);
 }
 
-bool FrameworkTerms::has(mesos::v1::FrameworkInfo::Capability::Type capability) const {
+bool FrameworkSettings::has(mesos::v1::FrameworkInfo::Capability::Type capability) const {
   return std::any_of(info_.capabilities().begin(), info_.capabilities().end(),
                      [&](const auto& one) { return one.type() == capability; });
 }
 
-Result<void> FrameworkTerms::suppress(const Call& call) {
+Result<void> FrameworkSettings::suppress(const Call& call) {
   std::set<std::string> roles{info_.role()};
   if (has(mesos::v1::FrameworkInfo::Capability::MULTI_ROLE)) {
     roles = std::set(info_.roles().begin(), info_.roles().end());
@@ -52,7 +52,7 @@ Result<void> FrameworkTerms::suppress(const Call& call) {
   return {};
 }
 
-Result<void> FrameworkTerms::update(Call::UpdateFramework& update) {
+Result<void> FrameworkSettings::update(Call::UpdateFramework& update) {
   if (!info_.has_id()) return refuse("updateFramework: the framework has not registered yet");
   if (const std::string& id = update.framework_info().id().value(); id != info_.id().value()) {
     return refuse("updateFramework: FrameworkInfo.id: '" + id + "': expected '" +
@@ -67,13 +67,13 @@ Result<void> FrameworkTerms::update(Call::UpdateFramework& update) {
 }
 
 template <class Message>
-void FrameworkTerms::write(Message& to) const {
+void FrameworkSettings::write(Message& to) const {
   *to.mutable_framework_info() = info_;
   for (const std::string& role : suppressed_) to.add_suppressed_roles(role);
   *to.mutable_offer_constraints() = constraints_;
 }
 
-FrameworkTerms::Call FrameworkTerms::subscribe() {
+FrameworkSettings::Call FrameworkSettings::subscribe_call() {
   suppressed_at_subscribe_ = suppressed_;
   updated_ = false;
   Call call;
@@ -83,7 +83,8 @@ FrameworkTerms::Call FrameworkTerms::subscribe() {
   return call;
 }
 
-std::vector<FrameworkTerms::Call> FrameworkTerms::subscribed(const mesos::v1::FrameworkID& id) {
+std::vector<FrameworkSettings::Call> FrameworkSettings::on_subscribed(
+    const mesos::v1::FrameworkID& id) {
   *info_.mutable_id() = id;
   std::vector<Call> calls;
   const auto add = [&](Call::Type type) -> Call& {

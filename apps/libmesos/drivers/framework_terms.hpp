@@ -1,5 +1,5 @@
-// FrameworkTerms holds the settings that a framework has requested and that the driver sends with
-// each subscription: the FrameworkInfo, the suppressed roles and the offer constraints.
+// FrameworkSettings holds the settings that a framework has requested and that the driver sends
+// with each subscription: the FrameworkInfo, the suppressed roles and the offer constraints.
 #pragma once
 
 #include <set>
@@ -11,12 +11,12 @@
 
 namespace meseta::libmesos {
 
-class FrameworkTerms {
+class FrameworkSettings {
  public:
   using Call = mesos::v1::scheduler::Call;
 
   // If the user or the hostname in `info` is empty, it is set to this process's user or hostname.
-  FrameworkTerms(mesos::v1::FrameworkInfo info, const std::vector<std::string>& suppressed);
+  FrameworkSettings(mesos::v1::FrameworkInfo info, const std::vector<std::string>& suppressed);
 
   [[nodiscard]] const mesos::v1::FrameworkInfo& info() const { return info_; }
   [[nodiscard]] bool has(mesos::v1::FrameworkInfo::Capability::Type capability) const;
@@ -28,10 +28,10 @@ class FrameworkTerms {
   // FrameworkInfo of `update`.
   [[nodiscard]] Result<void> update(Call::UpdateFramework& update);
 
-  [[nodiscard]] Call subscribe();
+  [[nodiscard]] Call subscribe_call();
   // Records the framework id that the master has confirmed. Returns the calls that report to the
-  // master what has changed since subscribe().
-  [[nodiscard]] std::vector<Call> subscribed(const mesos::v1::FrameworkID& id);
+  // master what has changed since subscribe_call().
+  [[nodiscard]] std::vector<Call> on_subscribed(const mesos::v1::FrameworkID& id);
 
  private:
   template <class Message>
@@ -41,7 +41,8 @@ class FrameworkTerms {
   std::set<std::string> suppressed_;
   mesos::v1::scheduler::OfferConstraints constraints_;
   std::set<std::string> suppressed_at_subscribe_;
-  bool updated_ = false;  // True if update() has changed the settings since the last subscribe().
+  bool updated_ =
+      false;  // True if update() has changed the settings since the last subscribe_call().
 };
 
 }  // namespace meseta::libmesos

@@ -14,7 +14,7 @@ namespace {
 
 // Stops OpenSSL from cleaning up at exit. Only the first call into OpenSSL can set this option, so
 // this constructor runs before all other static constructors.
-[[gnu::constructor(101)]] void keep_openssl() {
+[[gnu::constructor(101)]] void disable_openssl_cleanup() {
   OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
 }
 

@@ -22,7 +22,7 @@ void for_each_launched(mesos::v1::scheduler::Call::Accept& accept, Visit visit) 
   }
 }
 
-void give_executors_to(const mesos::v1::FrameworkID& id,
+void fill_framework_id(const mesos::v1::FrameworkID& id,
                        mesos::v1::scheduler::Call::Accept& accept) {
   const auto fill = [&](auto& holder) {
     if (holder.has_executor() && !holder.executor().has_framework_id()) {
@@ -60,7 +60,7 @@ SchedulerSession::Call SchedulerSession::acknowledgement_of(const TaskStatus& st
 DriverStatus SchedulerSession::submit(Call& call) {
   std::unique_lock lock(mutex_);
   if (const DriverStatus now = status(); now != DriverStatus::Running) return now;
-  if (prepare(call) && !send(call)) lose(call);
+  if (prepare(call) && !send(call)) drop_call(call);
   const auto stream = stream_;
   lock.unlock();
   if (stream) stream->wait_for_room();
@@ -73,7 +73,7 @@ bool SchedulerSession::prepare(Call& call) {
   Result<void> valid;
   switch (call.type()) {
     case Call::ACCEPT:
-      give_executors_to(terms_.info().id(), *call.mutable_accept());
+      fill_framework_id(settings_.info().id(), *call.mutable_accept());
       for (const auto& id : call.accept().offer_ids()) offers_.erase(id.value());
       break;
     case Call::DECLINE:
@@ -81,11 +81,11 @@ bool SchedulerSession::prepare(Call& call) {
       break;
     case Call::SUPPRESS:
     case Call::REVIVE:
-      valid = terms_.suppress(call);
+      valid = settings_.suppress(call);
       if (!valid) warn(Call::Type_Name(call.type()) + " is refused: " + valid.error().message);
       break;
     case Call::UPDATE_FRAMEWORK:
-      valid = terms_.update(*call.mutable_update_framework());
+      valid = settings_.update(*call.mutable_update_framework());
       if (!valid) fail(valid.error().message);
       break;
     default:
@@ -95,14 +95,14 @@ bool SchedulerSession::prepare(Call& call) {
 }
 
 bool SchedulerSession::send(Call& call) {
-  *call.mutable_framework_id() = terms_.info().id();
+  *call.mutable_framework_id() = settings_.info().id();
   return connected_ && stream_->send(call.SerializePartialAsString());
 }
 
 // Handles a call that could not be delivered to a master. Logs a warning for ACCEPT, KILL, MESSAGE
 // and RECONCILE, and reports the tasks of an ACCEPT as dropped or lost. Other calls need no
 // handling, because the next subscription restores their effect.
-void SchedulerSession::lose(Call& call) {
+void SchedulerSession::drop_call(Call& call) {
   const Call::Type type = call.type();
   if (type != Call::ACCEPT && type != Call::KILL && type != Call::MESSAGE &&
       type != Call::RECONCILE)
@@ -110,7 +110,7 @@ void SchedulerSession::lose(Call& call) {
   warn(Call::Type_Name(type) + " is dropped: no master is connected");
   if (type != Call::ACCEPT) return;
   TaskStatus status;
-  const bool aware = terms_.has(mesos::v1::FrameworkInfo::Capability::PARTITION_AWARE);
+  const bool aware = settings_.has(mesos::v1::FrameworkInfo::Capability::PARTITION_AWARE);
   status.set_state(aware ? mesos::v1::TASK_DROPPED : mesos::v1::TASK_LOST);
   status.set_reason(TaskStatus::REASON_MASTER_DISCONNECTED);
   status.set_message("Master disconnected");
@@ -124,7 +124,7 @@ void SchedulerSession::end_tasks(Call& call, TaskStatus status) {
   for_each_launched(*call.mutable_accept(), [&](const mesos::v1::TaskInfo& task) {
     status.mutable_task_id()->set_value(task.task_id().value());
     status.mutable_agent_id()->set_value(task.agent_id().value());
-    tell_update(status);
+    notify_update(status);
   });
 }
 
@@ -157,7 +157,7 @@ std::vector<std::string> SchedulerSession::substitutes_for(const std::string& by
 // error. For a refused ACCEPT, declines the offers and reports the tasks as TASK_ERROR. A v0
 // framework does not see responses, so it would otherwise wait for its tasks and keep the offers
 // forever.
-bool SchedulerSession::hear_refusal(const std::string& bytes, const HttpResponse& answer) {
+bool SchedulerSession::on_refusal(const std::string& bytes, const HttpResponse& answer) {
   Call call;
   if (!blames_call(answer) || !call.ParsePartialFromString(bytes)) return false;
   const std::string why = reason_in(answer);

@@ -20,7 +20,7 @@ class CallDraft {
 
   void read(const std::string& bytes, google::protobuf::MessageLite* to) {
     if (!to->ParsePartialFromString(bytes))
-      fault_ = "An argument is not a valid " + to->GetTypeName();
+      error_ = "An argument is not a valid " + to->GetTypeName();
   }
   template <class Message>
   void read(const SchedulerDriver::List& list, google::protobuf::RepeatedPtrField<Message>* to) {
@@ -35,13 +35,13 @@ class CallDraft {
   }
 
   DriverStatus submit(SchedulerSession& session) {
-    return fault_.empty() ? session.submit(*call_) : session.fail(fault_);
+    return error_.empty() ? session.submit(*call_) : session.fail(error_);
   }
 
  private:
   google::protobuf::Arena arena_;
   SchedulerCall* call_ = google::protobuf::Arena::CreateMessage<SchedulerCall>(&arena_);
-  std::string fault_;
+  std::string error_;
 };
 
 }  // namespace

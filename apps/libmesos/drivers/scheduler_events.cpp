@@ -30,17 +30,17 @@ void SchedulerSession::receive(const std::string& record, Subscriber& subscriber
   }
   switch (event.type()) {
     case Event::SUBSCRIBED:
-      if (!connected_) hear_subscribed(event.subscribed(), subscriber);
+      if (!connected_) on_subscribed(event.subscribed(), subscriber);
       break;
     case Event::OFFERS:
-      hear_offers(event.offers());
+      on_offers(event.offers());
       break;
     case Event::RESCIND:
       offers_.erase(event.rescind().offer_id().value());
-      tell_rescinded(event.rescind().offer_id().value());
+      notify_rescinded(event.rescind().offer_id().value());
       break;
     case Event::UPDATE:
-      tell_update(*event.mutable_update()->mutable_status());
+      notify_update(*event.mutable_update()->mutable_status());
       break;
     case Event::MESSAGE:
       life_->post(
@@ -51,10 +51,10 @@ void SchedulerSession::receive(const std::string& record, Subscriber& subscriber
           record.size());
       break;
     case Event::FAILURE:
-      hear_failure(event.failure());
+      on_failure(event.failure());
       break;
     case Event::ERROR:
-      dismissed_ = true;
+      received_error_ = true;
       stream_->close();
       fail(event.error().message());
       break;
@@ -66,17 +66,17 @@ void SchedulerSession::receive(const std::string& record, Subscriber& subscriber
   if (status() == DriverStatus::Aborted) deactivate();
 }
 
-void SchedulerSession::hear_subscribed(const Event::Subscribed& event, Subscriber& subscriber) {
+void SchedulerSession::on_subscribed(const Event::Subscribed& event, Subscriber& subscriber) {
   connected_ = true;
   subscriber.confirm(event.framework_id().value());
   if (event.heartbeat_interval_seconds() > 0) {
     stream_->set_timeout(silence_max(event.heartbeat_interval_seconds()));
   }
-  for (Call& call : terms_.subscribed(event.framework_id())) send(call);
+  for (Call& call : settings_.on_subscribed(event.framework_id())) send(call);
   warnings_.clear();
   log_line("framework " + event.framework_id().value() + " has subscribed at " +
            subscriber.address());
-  for (const std::string& id : std::exchange(offers_, {})) tell_rescinded(id);
+  for (const std::string& id : std::exchange(offers_, {})) notify_rescinded(id);
   life_->post([&to = listener_, again = std::exchange(registered_, true),
                id = event.framework_id().SerializePartialAsString(),
                master = event.master_info().SerializePartialAsString()] {
@@ -84,7 +84,7 @@ void SchedulerSession::hear_subscribed(const Event::Subscribed& event, Subscribe
   });
 }
 
-void SchedulerSession::hear_offers(const Event::Offers& event) {
+void SchedulerSession::on_offers(const Event::Offers& event) {
   if (event.offers().empty()) return;
   std::vector<std::string> offers;
   std::size_t bytes = 0;
@@ -95,7 +95,7 @@ void SchedulerSession::hear_offers(const Event::Offers& event) {
   life_->post([&to = listener_, offers = std::move(offers)] { to.resource_offers(offers); }, bytes);
 }
 
-void SchedulerSession::hear_failure(const Event::Failure& event) {
+void SchedulerSession::on_failure(const Event::Failure& event) {
   if (!event.has_agent_id()) return;
   life_->post([&to = listener_, event] {
     const std::string agent = event.agent_id().SerializePartialAsString();
@@ -105,13 +105,13 @@ void SchedulerSession::hear_failure(const Event::Failure& event) {
   });
 }
 
-void SchedulerSession::tell_rescinded(const std::string& offer) {
+void SchedulerSession::notify_rescinded(const std::string& offer) {
   mesos::v1::OfferID id;
   id.set_value(offer);
   life_->post([&to = listener_, bytes = id.SerializeAsString()] { to.offer_rescinded(bytes); });
 }
 
-void SchedulerSession::tell_update(TaskStatus& status) {
+void SchedulerSession::notify_update(TaskStatus& status) {
   if (status.state() > options_.task_state_max) {
     const bool runs = status.state() == mesos::v1::TASK_KILLING;
     status.set_state(runs ? mesos::v1::TASK_RUNNING : mesos::v1::TASK_LOST);

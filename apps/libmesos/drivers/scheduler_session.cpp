@@ -35,10 +35,10 @@ SchedulerSession::SchedulerSession(SchedulerDriver::Options options,
     : options_(std::move(options)),
       life_(std::make_shared<DriverLife>(listener)),
       listener_(*listener),
-      terms_(framework_info_in(options_.framework), options_.suppressed_roles) {}
+      settings_(framework_info_in(options_.framework), options_.suppressed_roles) {}
 
 DriverStatus SchedulerSession::start() {
-  return life_->start([self = shared_from_this()] { self->keep_subscribed(); });
+  return life_->start([self = shared_from_this()] { self->maintain_subscription(); });
 }
 
 DriverStatus SchedulerSession::stop(bool failover) {
@@ -55,7 +55,7 @@ DriverStatus SchedulerSession::fail(std::string message) {
   return before;
 }
 
-void SchedulerSession::keep_subscribed() {
+void SchedulerSession::maintain_subscription() {
   auto access = master_access(options_.master, options_.credential);
   if (!access) return life_->fail(access.error().message);
   Subscriber subscriber(*std::move(access), *life_);
@@ -74,7 +74,7 @@ void SchedulerSession::keep_subscribed() {
 // so that ten attempts fit into the framework's failover timeout.
 Duration SchedulerSession::pause_max() {
   const std::lock_guard lock(mutex_);
-  const double tenth_ns = terms_.info().failover_timeout() * 1e8;
+  const double tenth_ns = settings_.info().failover_timeout() * 1e8;
   const bool is_short = tenth_ns > 0 && tenth_ns < static_cast<double>(kSubscribePauseMax.ns);
   if (!is_short) return kSubscribePauseMax;
   return std::max(kSubscribePauseMin, nanoseconds(static_cast<std::int64_t>(tenth_ns)));
@@ -84,21 +84,21 @@ bool SchedulerSession::subscribe_once(Subscriber& subscriber) {
   std::unique_lock lock(mutex_);
   if (status() != DriverStatus::Running) return false;
   const auto stream = stream_ = std::make_shared<ApiStream>(ApiStream::Options());
-  std::string subscribe = terms_.subscribe().SerializePartialAsString();
+  std::string subscribe = settings_.subscribe_call().SerializePartialAsString();
   lock.unlock();
   const ApiStream::End end =
       stream->run(std::move(subscribe),
                   {.open = [&](const HttpRequest& request) { return subscriber.open(request); },
                    .received = [&](const std::string& record) { receive(record, subscriber); },
-                   .refused = std::bind_front(&SchedulerSession::hear_refusal, this),
+                   .refused = std::bind_front(&SchedulerSession::on_refusal, this),
                    .substitutes = std::bind_front(&SchedulerSession::substitutes_for, this)});
   lock.lock();
   stream_ = nullptr;
-  calls_left_ = !end.undelivered.empty();
+  has_undelivered_calls_ = !end.undelivered.empty();
   stream_ended_.notify_all();
   const bool was_connected = std::exchange(connected_, false);
   if (subscriber.refusal()) fail(*subscriber.refusal());
-  if (subscriber.refusal() || dismissed_ || status() != DriverStatus::Running) return false;
+  if (subscriber.refusal() || received_error_ || status() != DriverStatus::Running) return false;
   if (!was_connected) {
     warn("cannot subscribe, and will try again: " + end.why);
     return true;
@@ -106,7 +106,7 @@ bool SchedulerSession::subscribe_once(Subscriber& subscriber) {
   warn("disconnected from the master at " + subscriber.address() + ": " + end.why);
   life_->post([&to = listener_] { to.disconnected(); });
   for (const std::string& bytes : end.undelivered) {
-    if (Call call; call.ParsePartialFromString(bytes)) lose(call);
+    if (Call call; call.ParsePartialFromString(bytes)) drop_call(call);
   }
   return true;
 }
@@ -120,12 +120,13 @@ void SchedulerSession::finish(bool failover) {
     if (!stream->drained(kLastSchedulerCallsWait)) log_line("the last calls may have been lost");
     lock.lock();
   }
-  if (!failover && terms_.info().has_id() && !dismissed_) {
+  if (!failover && settings_.info().has_id() && !received_error_) {
     Call teardown;
     teardown.set_type(Call::TEARDOWN);
     // The master closes the stream once it has processed the TEARDOWN call. A rate limit can delay
     // that.
-    if (!send(teardown) || !stream_ended_.wait_for(lock, kTeardownWait, has_ended) || calls_left_) {
+    if (!send(teardown) || !stream_ended_.wait_for(lock, kTeardownWait, has_ended) ||
+        has_undelivered_calls_) {
       log_line(
           "no master has confirmed the teardown; tasks may keep running until the failover timeout "
           "expires");

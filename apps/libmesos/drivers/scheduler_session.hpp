@@ -53,25 +53,25 @@ class SchedulerSession : public std::enable_shared_from_this<SchedulerSession> {
  private:
   using Clock = std::chrono::steady_clock;
 
-  void keep_subscribed();
+  void maintain_subscription();
   // Runs one subscription until it ends. Returns false if the driver must not subscribe again.
   bool subscribe_once(Subscriber& subscriber);
   [[nodiscard]] Duration pause_max();
   void finish(bool failover);
   void deactivate();
   void receive(const std::string& record, Subscriber& subscriber);
-  bool hear_refusal(const std::string& bytes, const HttpResponse& answer);
+  bool on_refusal(const std::string& bytes, const HttpResponse& answer);
   [[nodiscard]] std::vector<std::string> substitutes_for(const std::string& bytes);
 
   // The caller of the following functions must hold `mutex_`.
-  void hear_subscribed(const Event::Subscribed& event, Subscriber& subscriber);
-  void hear_offers(const Event::Offers& event);
-  void hear_failure(const Event::Failure& event);
-  void tell_update(TaskStatus& status);
-  void tell_rescinded(const std::string& offer);
+  void on_subscribed(const Event::Subscribed& event, Subscriber& subscriber);
+  void on_offers(const Event::Offers& event);
+  void on_failure(const Event::Failure& event);
+  void notify_update(TaskStatus& status);
+  void notify_rescinded(const std::string& offer);
   [[nodiscard]] bool prepare(Call& call);
   bool send(Call& call);
-  void lose(Call& call);
+  void drop_call(Call& call);
   void end_tasks(Call& call, TaskStatus status);
   void warn(const std::string& text);
 
@@ -81,14 +81,15 @@ class SchedulerSession : public std::enable_shared_from_this<SchedulerSession> {
 
   std::mutex mutex_;
   std::condition_variable stream_ended_;
-  FrameworkTerms terms_;
+  FrameworkSettings settings_;
   // The stream of the current subscription. Null between two subscriptions.
   std::shared_ptr<ApiStream> stream_;
   std::set<std::string> offers_;  // The ids of the offers that the framework currently holds.
   bool connected_ = false;        // True if `stream_` has delivered the SUBSCRIBED event.
   bool registered_ = false;  // True if any subscription so far has delivered the SUBSCRIBED event.
-  bool dismissed_ = false;   // True if the master has sent an ERROR event.
-  bool calls_left_ = false;  // True if the latest stream ended before all its calls were delivered.
+  bool received_error_ = false;  // True if the master has sent an ERROR event.
+  bool has_undelivered_calls_ =
+      false;  // True if the latest stream ended before all its calls were delivered.
   bool deactivated_ = false;
   // The warnings that have been logged since `warnings_begin_`, kept to suppress duplicates.
   std::set<std::string> warnings_;

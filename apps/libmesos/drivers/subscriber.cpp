@@ -18,7 +18,7 @@ bool names_another_stream(const HttpResponse& answer) {
 
 // Adapts an error message for users of a driver. Daemons and the HTTP client suggest a command-line
 // flag, but a driver is configured by an environment variable.
-std::string for_drivers(const std::string& text) {
+std::string driver_error_text(const std::string& text) {
   return boost::replace_all_copy(text, "--ssl-enabled", "LIBPROCESS_SSL_ENABLED=true");
 }
 
@@ -48,11 +48,11 @@ void Subscriber::confirm(const std::string& framework_id) {
 // threads, and that must not terminate the JVM.
 Result<ApiStream::Opened> Subscriber::open(const HttpRequest& subscribe) try {
   const auto leader = finder_->leader(finder_->options().timeout);
-  if (!leader) return refuse(for_drivers(leader.error().message));
+  if (!leader) return refuse(driver_error_text(leader.error().message));
   auto opened = open_at(*leader, subscribe);
   if (opened) return opened;
   finder_->put_last(*leader);
-  return refuse(for_drivers(opened.error().message));
+  return refuse(driver_error_text(opened.error().message));
 } catch (const std::exception& exception) {
   return refuse(exception.what());
 }
@@ -60,7 +60,7 @@ Result<ApiStream::Opened> Subscriber::open(const HttpRequest& subscribe) try {
 Result<ApiStream::Opened> Subscriber::open_at(const std::string& leader,
                                               const HttpRequest& subscribe) {
   HttpClient master = finder_->leader_client(leader);
-  if (confirmed_) TRY(check_succession(master, subscribe));
+  if (confirmed_) TRY(check_not_replaced(master, subscribe));
   if (finder_->has_other_masters())
     master.abandon_if(std::bind_front(&Subscriber::is_replaced, this, subscribe));
   // Check the status again. Finding the leader can take a long time, and meanwhile this driver may
@@ -80,7 +80,7 @@ Result<ApiStream::Opened> Subscriber::open_at(const std::string& leader,
                    ? "Framework is not authenticated: the master requires a credential"
                    : "Master refused authentication";
   } else if (answer.status == 403 || blames_call(answer)) {
-    refusal_ = for_drivers(reason_in(answer));
+    refusal_ = driver_error_text(reason_in(answer));
   }
   return refuse(address_ + ": " + reason_in(answer));
 }
@@ -108,7 +108,8 @@ HttpRequest Subscriber::call_without_effect(HttpRequest request) const {
   return request;
 }
 
-Result<void> Subscriber::check_succession(const HttpClient& master, const HttpRequest& subscribe) {
+Result<void> Subscriber::check_not_replaced(const HttpClient& master,
+                                            const HttpRequest& subscribe) {
   const auto answer = master.ask(call_without_effect(subscribe));
   TRY(answer);
   if (names_another_stream(*answer)) refusal_ = "Framework failed over";

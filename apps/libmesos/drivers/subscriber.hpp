@@ -32,8 +32,8 @@ class Subscriber {
  private:
   [[nodiscard]] Result<ApiStream::Opened> open_at(const std::string& leader,
                                                   const HttpRequest& subscribe);
-  [[nodiscard]] Result<void> check_succession(const HttpClient& master,
-                                              const HttpRequest& subscribe);
+  [[nodiscard]] Result<void> check_not_replaced(const HttpClient& master,
+                                                const HttpRequest& subscribe);
   [[nodiscard]] bool is_replaced(const HttpRequest& subscribe, const std::string& address);
   [[nodiscard]] HttpRequest call_without_effect(HttpRequest request) const;
 

@@ -29,14 +29,14 @@ class TlsVariables {
     return entry ? entry.mapped() : "";
   }
 
-  Result<bool> take_switch(const std::string& name, bool standard) {
+  Result<bool> take_switch(const std::string& name, bool default_value) {
     const std::string value = take(name);
-    if (value.empty()) return standard;
+    if (value.empty()) return default_value;
     if (is_on(value) || value == "false" || value == "0") return is_on(value);
     return refuse(kPrefix + name + ": '" + value + "': expected true or false");
   }
 
-  void name_the_rest() const {
+  void warn_of_unused() const {
     for (const auto& [name, value] : untaken_) log_line(name + " has no effect");
   }
 
@@ -71,7 +71,7 @@ Result<std::shared_ptr<const Tls>> tls_of_environment() {
                         .authorities = variables.take("CA_FILE"),
                         .verify_server = *verify});
   if (!tls) return refuse("LIBPROCESS_SSL_ENABLED: " + tls.error().message);
-  variables.name_the_rest();
+  variables.warn_of_unused();
   return tls;
 }
 

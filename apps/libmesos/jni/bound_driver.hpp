@@ -30,8 +30,8 @@ class BoundDriver {
       if (const auto alive = weak.lock()) alive->driver_->abort();
     });
     bound->driver_.emplace(options..., bound->listener_);
-    known_field() = find_field(java);
-    java->SetLongField(self, known_field(), Handles<BoundDriver>::add(bound));
+    cached_field() = find_field(java);
+    java->SetLongField(self, cached_field(), Handles<BoundDriver>::add(bound));
   }
 
   static void finalize(JNIEnv* env, jobject self) {
@@ -45,7 +45,7 @@ class BoundDriver {
   template <class Body>
   static jobject call(JNIEnv* env, jobject self, const Body& body) {
     return native_method(env, [&](Java java) {
-      jfieldID field = known_field();
+      jfieldID field = cached_field();
       if (field == nullptr) field = find_field(java);
       const auto bound = Handles<BoundDriver>::at(java, java->GetLongField(self, field));
       const DriverStatus result = body(java, *bound->driver_, bound->listener_->classes());
@@ -61,14 +61,14 @@ class BoundDriver {
     const std::string signature = "(Ljava/lang/String;)" + protos_type("Status");
     const LocalRef found = java.call_static("org/apache/mesos/Protos$Status", "valueOf",
                                             signature.c_str(), java.string(name).get());
-    return java.keep(found.get());
+    return java.global_ref(found.get());
   }
   static jfieldID find_field(Java java) {
     return java.field(Listener::kDriverClass, "__driver", "J");
   }
   // Returns the cached id of the `__driver` field. One id is enough for all drivers, because the
   // JVM loads a native library for only one class loader at a time.
-  static std::atomic<jfieldID>& known_field() {
+  static std::atomic<jfieldID>& cached_field() {
     static std::atomic<jfieldID> field;
     return field;
   }

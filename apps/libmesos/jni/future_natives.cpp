@@ -17,7 +17,7 @@ constexpr std::chrono::nanoseconds kInterruptPoll = std::chrono::milliseconds(50
 // later jars keep it in a field of the Java future.
 jlong future_handle(Java /*java*/, jlong handle) { return handle; }
 jlong future_handle(Java java, jobject future) {
-  const LocalRef type = java.own(java->GetObjectClass(future));
+  const LocalRef type = java.local_ref(java->GetObjectClass(future));
   return java->GetLongField(future, java.checked(java->GetFieldID(as_class(type), "future", "J")));
 }
 
@@ -39,12 +39,12 @@ void raise_if_interrupted(Java java) {
       java.construct("java/util/concurrent/ExecutionException",
                      "(Ljava/lang/String;Ljava/lang/Throwable;)V", text.get(), cause.get());
   java->Throw(static_cast<jthrowable>(failure.get()));
-  throw JavaThrew();
+  throw PendingJavaException();
 }
 
 LocalRef java_answer(Java java, const StateAnswer& answer) {
   if (const auto* const variable = std::get_if<SharedVariable>(&answer)) {
-    return *variable ? java_variable(java, *variable) : java.own(nullptr);
+    return *variable ? java_variable(java, *variable) : java.local_ref(nullptr);
   }
   if (const bool* const removed = std::get_if<bool>(&answer)) {
     return java.call_static("java/lang/Boolean", "valueOf", "(Z)Ljava/lang/Boolean;", *removed);
@@ -52,7 +52,7 @@ LocalRef java_answer(Java java, const StateAnswer& answer) {
   const LocalRef names = java.list(std::get<std::vector<std::string>>(answer),
                                    [&](const std::string& name) { return java.string(name); });
   jmethodID iterator = java.method("java/util/List", "iterator", "()Ljava/util/Iterator;");
-  return java.own(java->CallObjectMethod(names.get(), iterator));
+  return java.local_ref(java->CallObjectMethod(names.get(), iterator));
 }
 
 jobject await_answer(Java java, jlong handle, std::chrono::nanoseconds patience) {
@@ -86,7 +86,7 @@ jobject get_future(JNIEnv* env, auto future, jlong timeout, jobject unit) {
   });
 }
 
-jboolean ask_future(JNIEnv* env, auto future, auto function) {
+jboolean call_future(JNIEnv* env, auto future, auto function) {
   return native_method(env, [&](Java java) -> jboolean {
     const auto found = Handles<StateFuture>::at(java, future_handle(java, future));
     return (*found.*function)() ? JNI_TRUE : JNI_FALSE;
@@ -101,13 +101,13 @@ void finalize_future(JNIEnv* env, auto future) {
 
 #define MESOS_FUTURE_CLASS(prefix)                                                \
   MESOS_NATIVE(jboolean, prefix##_cancel)(JNIEnv * env, jobject self, jboolean) { \
-    return ask_future(env, self, &StateFuture::cancel);                           \
+    return call_future(env, self, &StateFuture::cancel);                          \
   }                                                                               \
   MESOS_NATIVE(jboolean, prefix##_isCancelled)(JNIEnv * env, jobject self) {      \
-    return ask_future(env, self, &StateFuture::cancelled);                        \
+    return call_future(env, self, &StateFuture::cancelled);                       \
   }                                                                               \
   MESOS_NATIVE(jboolean, prefix##_isDone)(JNIEnv * env, jobject self) {           \
-    return ask_future(env, self, &StateFuture::done);                             \
+    return call_future(env, self, &StateFuture::done);                            \
   }                                                                               \
   MESOS_NATIVE(jobject, prefix##_get__)(JNIEnv * env, jobject self) {             \
     return get_future(env, self);                                                 \
@@ -125,13 +125,13 @@ MESOS_FUTURE_CLASS(state_AbstractState_00024NamesFuture)
 
 #define MESOS_FUTURE_BY_HANDLE(prefix)                                                   \
   MESOS_NATIVE(jboolean, prefix##_1cancel)(JNIEnv * env, jobject, jlong handle) {        \
-    return ask_future(env, handle, &StateFuture::cancel);                                \
+    return call_future(env, handle, &StateFuture::cancel);                               \
   }                                                                                      \
   MESOS_NATIVE(jboolean, prefix##_1is_1cancelled)(JNIEnv * env, jobject, jlong handle) { \
-    return ask_future(env, handle, &StateFuture::cancelled);                             \
+    return call_future(env, handle, &StateFuture::cancelled);                            \
   }                                                                                      \
   MESOS_NATIVE(jboolean, prefix##_1is_1done)(JNIEnv * env, jobject, jlong handle) {      \
-    return ask_future(env, handle, &StateFuture::done);                                  \
+    return call_future(env, handle, &StateFuture::done);                                 \
   }                                                                                      \
   MESOS_NATIVE(jobject, prefix##_1get)(JNIEnv * env, jobject, jlong handle) {            \
     return get_future(env, handle);                                                      \

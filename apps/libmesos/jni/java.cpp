@@ -22,7 +22,7 @@ JavaVM* Java::vm() const {
 void Java::raise(const char* type, std::string_view message) const {
   const LocalRef exception = construct(type, "(Ljava/lang/String;)V", string(message).get());
   env_->Throw(static_cast<jthrowable>(exception.get()));
-  throw JavaThrew();
+  throw PendingJavaException();
 }
 
 void Java::require(jobject object, std::string_view what) const {
@@ -36,7 +36,7 @@ void Java::require(jobject object, jclass type, std::string_view what) const {
   raise("java/lang/ClassCastException", std::string(what) + " has the wrong class");
 }
 
-void Java::pass_exception() const noexcept {
+void Java::translate_exception() const noexcept {
   if (env_->ExceptionCheck() == JNI_TRUE) return;
   const auto pass = [this](const char* type, const char* message) {
     const LocalRef found(env_->FindClass(type), {env_});
@@ -53,17 +53,17 @@ void Java::pass_exception() const noexcept {
   }
 }
 
-GlobalRef Java::keep(jobject object) const {
+GlobalRef Java::global_ref(jobject object) const {
   GlobalRef kept(env_->NewGlobalRef(object), {.vm = vm()});
   if (object != nullptr && !kept) throw std::bad_alloc();
   return kept;
 }
 
-GlobalRef Java::keep_weakly(jobject object) const {
+GlobalRef Java::weak_ref(jobject object) const {
   return {checked(env_->NewWeakGlobalRef(object)), {.vm = vm(), .weak = true}};
 }
 
-LocalRef Java::find_class(const char* name) const { return own(env_->FindClass(name)); }
+LocalRef Java::find_class(const char* name) const { return local_ref(env_->FindClass(name)); }
 
 jmethodID Java::method(const char* type, const char* name, const char* signature) const {
   return checked(env_->GetMethodID(as_class(find_class(type)), name, signature));
@@ -73,24 +73,24 @@ jfieldID Java::field(const char* type, const char* name, const char* signature) 
   return checked(env_->GetFieldID(as_class(find_class(type)), name, signature));
 }
 
-void Java::forgive(const char* exception_type) const {
+void Java::clear_exception(const char* exception_type) const {
   const LocalRef pending(env_->ExceptionOccurred(), {env_});
   if (!pending) return;
   env_->ExceptionClear();
   if (env_->IsInstanceOf(pending.get(), as_class(find_class(exception_type))) == JNI_TRUE) return;
   env_->Throw(static_cast<jthrowable>(pending.get()));
-  throw JavaThrew();
+  throw PendingJavaException();
 }
 
 LocalRef Java::class_if_present(const char* name) const {
   jclass found = env_->FindClass(name);
-  forgive("java/lang/NoClassDefFoundError");
-  return own(found);
+  clear_exception("java/lang/NoClassDefFoundError");
+  return local_ref(found);
 }
 
 jfieldID Java::field_if_present(const char* type, const char* name, const char* signature) const {
   jfieldID found = env_->GetFieldID(as_class(find_class(type)), name, signature);
-  forgive("java/lang/NoSuchFieldError");
+  clear_exception("java/lang/NoSuchFieldError");
   return found;
 }
 
@@ -105,7 +105,7 @@ std::string Java::bytes_of(jobject array, std::string_view what) const {
 
 LocalRef Java::byte_array(std::string_view bytes) const {
   const auto size = static_cast<jsize>(bytes.size());
-  LocalRef array = own(env_->NewByteArray(size));
+  LocalRef array = local_ref(env_->NewByteArray(size));
   env_->SetByteArrayRegion(static_cast<jbyteArray>(array.get()), 0, size,
                            reinterpret_cast<const jbyte*>(bytes.data()));
   return array;
@@ -114,12 +114,12 @@ LocalRef Java::byte_array(std::string_view bytes) const {
 std::string Java::text_of(jobject string, std::string_view what) const {
   require(string, as_class(find_class("java/lang/String")), what);
   jmethodID get_bytes = method("java/lang/String", "getBytes", "(Ljava/lang/String;)[B");
-  const LocalRef charset = own(env_->NewStringUTF("UTF-8"));
-  return bytes_of(own(env_->CallObjectMethod(string, get_bytes, charset.get())).get(), what);
+  const LocalRef charset = local_ref(env_->NewStringUTF("UTF-8"));
+  return bytes_of(local_ref(env_->CallObjectMethod(string, get_bytes, charset.get())).get(), what);
 }
 
 LocalRef Java::string(std::string_view text) const {
-  const LocalRef charset = own(env_->NewStringUTF("UTF-8"));
+  const LocalRef charset = local_ref(env_->NewStringUTF("UTF-8"));
   return construct("java/lang/String", "([BLjava/lang/String;)V", byte_array(text).get(),
                    charset.get());
 }
@@ -134,15 +134,15 @@ std::chrono::nanoseconds Java::duration_of(jlong count, jobject time_unit) const
 LocalRef Java::array_of(jobject collection) const {
   static auto* const kToArray = method("java/util/Collection", "toArray", "()[Ljava/lang/Object;");
   require(collection, "Collection");
-  LocalRef array = own(env_->CallObjectMethod(collection, kToArray));
+  LocalRef array = local_ref(env_->CallObjectMethod(collection, kToArray));
   require(array.get(), "Collection.toArray()");
   return array;
 }
 
 LocalRef Java::empty_list() const {
-  static auto* const kType = keep(find_class("java/util/ArrayList").get()).release();
+  static auto* const kType = global_ref(find_class("java/util/ArrayList").get()).release();
   static auto* const kConstructor = method("java/util/ArrayList", "<init>", "()V");
-  return own(env_->NewObject(static_cast<jclass>(kType), kConstructor));
+  return local_ref(env_->NewObject(static_cast<jclass>(kType), kConstructor));
 }
 
 void Java::add(jobject to_list, jobject element) const {

@@ -1,6 +1,7 @@
 // The class Java wraps the JNI interface of one thread that is attached to the JVM.
 //
-//   1. If a Java exception occurs, a function throws JavaThrew and leaves the exception pending.
+//   1. If a Java exception occurs, a function throws PendingJavaException and leaves the exception
+//   pending.
 //   2. native_method() catches all C++ exceptions, because they must not reach the JVM.
 //   3. Every JNI reference is owned by a LocalRef or GlobalRef, so even a thread that never returns
 //      to Java leaks no references.
@@ -24,7 +25,7 @@ namespace meseta::libmesos {
 
 inline constexpr jint kJniVersion = JNI_VERSION_1_6;
 
-struct JavaThrew {};
+struct PendingJavaException {};
 
 struct DeleteLocal {
   JNIEnv* env = nullptr;
@@ -51,7 +52,7 @@ class Java {
   [[nodiscard]] JavaVM* vm() const;
 
   void check() const {
-    if (env_->ExceptionCheck() == JNI_TRUE) throw JavaThrew();
+    if (env_->ExceptionCheck() == JNI_TRUE) throw PendingJavaException();
   }
   template <class T>
   T checked(T result) const {
@@ -65,15 +66,17 @@ class Java {
   // instance of `type`. The check is needed because the JVM does not check the element types of
   // collections.
   void require(jobject object, jclass type, std::string_view what) const;
-  // Clears the pending Java exception if it is an instance of `exception_type`. Throws JavaThrew if
-  // any other exception is pending.
-  void forgive(const char* exception_type) const;
+  // Clears the pending Java exception if it is an instance of `exception_type`. Throws
+  // PendingJavaException if any other exception is pending.
+  void clear_exception(const char* exception_type) const;
   // Turns the C++ exception that is being handled into a pending Java exception.
-  void pass_exception() const noexcept;
+  void translate_exception() const noexcept;
 
-  [[nodiscard]] LocalRef own(jobject result) const { return checked(LocalRef(result, {env_})); }
-  [[nodiscard]] GlobalRef keep(jobject object) const;
-  [[nodiscard]] GlobalRef keep_weakly(jobject object) const;
+  [[nodiscard]] LocalRef local_ref(jobject result) const {
+    return checked(LocalRef(result, {env_}));
+  }
+  [[nodiscard]] GlobalRef global_ref(jobject object) const;
+  [[nodiscard]] GlobalRef weak_ref(jobject object) const;
 
   // Looks up a Java class. The classes of the Mesos jar can be found only from within a native
   // method, because other threads do not have the jar's class loader.
@@ -88,15 +91,15 @@ class Java {
 
   template <class... Arguments>
   LocalRef construct(const char* type, const char* signature, Arguments... arguments) const {
-    return own(env_->NewObject(as_class(find_class(type)), method(type, "<init>", signature),
-                               arguments...));
+    return local_ref(env_->NewObject(as_class(find_class(type)), method(type, "<init>", signature),
+                                     arguments...));
   }
   template <class... Arguments>
   LocalRef call_static(const char* type, const char* name, const char* signature,
                        Arguments... arguments) const {
     const LocalRef found = find_class(type);
     jmethodID id = checked(env_->GetStaticMethodID(as_class(found), name, signature));
-    return own(env_->CallStaticObjectMethod(as_class(found), id, arguments...));
+    return local_ref(env_->CallStaticObjectMethod(as_class(found), id, arguments...));
   }
 
   [[nodiscard]] std::string bytes_of(jobject array, std::string_view what) const;
@@ -116,7 +119,7 @@ class Java {
     std::vector<std::string> elements(static_cast<std::size_t>(env_->GetArrayLength(array)));
     jsize index = 0;
     for (std::string& element : elements) {
-      element = convert(own(env_->GetObjectArrayElement(array, index++)).get());
+      element = convert(local_ref(env_->GetObjectArrayElement(array, index++)).get());
     }
     return elements;
   }
@@ -143,7 +146,7 @@ auto native_method(JNIEnv* env, const Body& body) noexcept {
   try {
     return body(java);
   } catch (...) {
-    java.pass_exception();
+    java.translate_exception();
     return decltype(body(java))();
   }
 }

@@ -19,7 +19,7 @@ LocalRef current_java_thread(Java java) {
 
 LocalRef context_class_loader(Java java) {
   jmethodID get = java.method(kThreadClass, "getContextClassLoader", "()Ljava/lang/ClassLoader;");
-  return java.own(java->CallObjectMethod(current_java_thread(java).get(), get));
+  return java.local_ref(java->CallObjectMethod(current_java_thread(java).get(), get));
 }
 
 void set_context_class_loader(Java java, const LocalRef& loader) {
@@ -34,8 +34,8 @@ JavaCallbacks::JavaCallbacks(Java java, Options options)
     : vm_(java.vm()),
       kind_(std::move(options.kind)),
       abort_(std::move(options.abort)),
-      driver_(java.keep_weakly(options.driver)),
-      class_loader_(java.keep_weakly(context_class_loader(java).get())),
+      driver_(java.weak_ref(options.driver)),
+      class_loader_(java.weak_ref(context_class_loader(java).get())),
       receiver_(java.field(("org/apache/mesos/Mesos" + kind_ + "Driver").c_str(), options.field,
                            ("Lorg/apache/mesos/" + kind_ + ";").c_str())) {}
 
@@ -65,10 +65,11 @@ void JavaCallbacks::run(const std::function<void(Java, const Call&)>& callback) 
     return abort_();
   }
   native_method(env_, [&](Java java) {
-    if (!attached) set_context_class_loader(java, java.own(java->NewLocalRef(class_loader_.get())));
-    LocalRef driver = java.own(java->NewLocalRef(driver_.get()));
+    if (!attached)
+      set_context_class_loader(java, java.local_ref(java->NewLocalRef(class_loader_.get())));
+    LocalRef driver = java.local_ref(java->NewLocalRef(driver_.get()));
     if (!driver) return abort_();
-    LocalRef receiver = java.own(java->GetObjectField(driver.get(), receiver_));
+    LocalRef receiver = java.local_ref(java->GetObjectField(driver.get(), receiver_));
     java.require(receiver.get(), kind_);
     callback(java, {java, std::move(driver), std::move(receiver)});
   });

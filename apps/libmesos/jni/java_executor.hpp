@@ -29,7 +29,7 @@ class JavaExecutor final : public ExecutorListener {
   JavaExecutor(Java java, jobject driver, std::function<void()> abort);
   [[nodiscard]] const ExecutorClasses& classes() const { return classes_; }
 
-  void thread_rests() override { callbacks_.detach(); }
+  void thread_idle() override { callbacks_.detach(); }
   void thread_ends() override { callbacks_.detach(); }
   void registered(const std::string& executor_info, const std::string& framework_info,
                   const std::string& agent_info) override;

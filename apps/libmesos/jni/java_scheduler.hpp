@@ -38,7 +38,7 @@ class JavaScheduler final : public SchedulerListener {
   JavaScheduler(Java java, jobject driver, std::function<void()> abort);
   [[nodiscard]] const SchedulerClasses& classes() const { return classes_; }
 
-  void thread_rests() override { callbacks_.detach(); }
+  void thread_idle() override { callbacks_.detach(); }
   void thread_ends() override { callbacks_.detach(); }
   void registered(const std::string& framework_id, const std::string& master_info) override;
   void reregistered(const std::string& master_info) override;

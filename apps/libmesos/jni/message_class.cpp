@@ -11,7 +11,7 @@ namespace {
 using api::v0::Release;
 
 template <class Message>
-std::string fitted_as(const std::string& bytes, Release release) {
+std::string downgrade_as(const std::string& bytes, Release release) {
   Message message;
   if (!message.ParsePartialFromString(bytes)) return bytes;
   api::v0::fit(message, release);
@@ -21,12 +21,12 @@ std::string fitted_as(const std::string& bytes, Release release) {
 // Converts the serialized message of type `name` to the format of an older Mesos release.
 // TaskStatus is not handled here, because the driver already maps task states that the jar does not
 // know.
-std::string fitted_message(const std::string& name, const std::string& bytes, Release release) {
-  if (name == "Offer") return fitted_as<mesos::v1::Offer>(bytes, release);
-  if (name == "TaskInfo") return fitted_as<mesos::v1::TaskInfo>(bytes, release);
-  if (name == "ExecutorInfo") return fitted_as<mesos::v1::ExecutorInfo>(bytes, release);
-  if (name == "FrameworkInfo") return fitted_as<mesos::v1::FrameworkInfo>(bytes, release);
-  if (name == "SlaveInfo") return fitted_as<mesos::v1::AgentInfo>(bytes, release);
+std::string downgrade_message(const std::string& name, const std::string& bytes, Release release) {
+  if (name == "Offer") return downgrade_as<mesos::v1::Offer>(bytes, release);
+  if (name == "TaskInfo") return downgrade_as<mesos::v1::TaskInfo>(bytes, release);
+  if (name == "ExecutorInfo") return downgrade_as<mesos::v1::ExecutorInfo>(bytes, release);
+  if (name == "FrameworkInfo") return downgrade_as<mesos::v1::FrameworkInfo>(bytes, release);
+  if (name == "SlaveInfo") return downgrade_as<mesos::v1::AgentInfo>(bytes, release);
   return bytes;
 }
 
@@ -39,7 +39,7 @@ std::string protos_type(const std::string& name) {
 MessageClass::MessageClass(Java java, std::string name, const std::string& outer)
     : name_(std::move(name)) {
   const std::string type = outer + "$" + name_;
-  class_ = java.keep(java.find_class(type.c_str()).get());
+  class_ = java.global_ref(java.find_class(type.c_str()).get());
   to_bytes_ = java.method(type.c_str(), "toByteArray", "()[B");
   parse_ = java.checked(
       java->GetStaticMethodID(as_class(class_), "parseFrom", ("([B)L" + type + ";").c_str()));
@@ -47,7 +47,7 @@ MessageClass::MessageClass(Java java, std::string name, const std::string& outer
 
 std::string MessageClass::bytes_of(Java java, jobject message) const {
   java.require(message, as_class(class_), name_);
-  return java.bytes_of(java.own(java->CallObjectMethod(message, to_bytes_)).get(), name_);
+  return java.bytes_of(java.local_ref(java->CallObjectMethod(message, to_bytes_)).get(), name_);
 }
 
 std::vector<std::string> MessageClass::bytes_of_each(Java java, jobject collection) const {
@@ -62,10 +62,10 @@ LocalRef MessageClass::parse(Java java, const std::string& bytes) const {
   for (const Release release : {Release::From028, Release::From022, Release::From020}) {
     if (java->ExceptionCheck() == JNI_FALSE) break;
     // IOException is the base class of InvalidProtocolBufferException.
-    java.forgive("java/io/IOException");
-    message = attempt(fitted_message(name_, bytes, release));
+    java.clear_exception("java/io/IOException");
+    message = attempt(downgrade_message(name_, bytes, release));
   }
-  return java.own(message);
+  return java.local_ref(message);
 }
 
 }  // namespace meseta::libmesos

@@ -28,7 +28,7 @@ SchedulerDriver::Options scheduler_options(Java java, jobject self) {
   };
   const auto read = [&](const char* name, const std::string& type) {
     jfieldID field = find(name, type);
-    return java.own(field == nullptr ? nullptr : java->GetObjectField(self, field));
+    return java.local_ref(field == nullptr ? nullptr : java->GetObjectField(self, field));
   };
   SchedulerDriver::Options options;
   const LocalRef framework = read("framework", protos_type("FrameworkInfo"));

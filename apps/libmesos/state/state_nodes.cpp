@@ -36,8 +36,8 @@ Result<void> StateNodes::connect() {
 }
 
 template <class Ask>
-auto StateNodes::until_answered(const StateFuture& future, const Ask& ask) -> decltype(ask()) {
-  for (int attempts = 0; !future.cancelled() && (patient_ || reachable_);) {
+auto StateNodes::retry_request(const StateFuture& future, const Ask& ask) -> decltype(ask()) {
+  for (int attempts = 0; !future.cancelled() && (waits_for_server_ || reachable_);) {
     const Result<void> connected = connect();
     if (std::exchange(reachable_, connected.has_value()) != connected.has_value()) {
       log_line("ZooKeeperState at " + access_.url.display_text() + ": " +
@@ -59,7 +59,7 @@ auto StateNodes::until_answered(const StateFuture& future, const Ask& ask) -> de
 }
 
 Result<StateNodes::Found> StateNodes::read(const std::string& name, const StateFuture& future) {
-  const auto nodes = until_answered(future, [&] {
+  const auto nodes = retry_request(future, [&] {
     return session_->nodes(access_.url.path, {&name, 1});
   });
   TRY(nodes);
@@ -88,9 +88,9 @@ Result<void> StateNodes::make_folders() {
     const std::string folder = path.substr(0, end);
     const auto found = session_->nodes("", std::vector{folder.substr(1)});
     if (!found || found->front().exists) continue;
-    const Outcome made =
+    const Outcome outcome =
         session_->apply({{.kind = Step::Kind::Create, .path = folder, .for_all_readers = true}});
-    if (made.kind == Outcome::Kind::Refused) return refuse(folder + ": " + made.why);
+    if (outcome.kind == Outcome::Kind::Refused) return refuse(folder + ": " + outcome.why);
   }
   return {};
 }
@@ -168,7 +168,7 @@ Result<StateAnswer> StateNodes::expunge(const StateVariable& variable, StateFutu
 
 Result<StateAnswer> StateNodes::names(const StateFuture& future) {
   const std::string folder = access_.url.path.empty() ? "/" : access_.url.path;
-  auto children = until_answered(future, [&] { return session_->children(folder); });
+  auto children = retry_request(future, [&] { return session_->children(folder); });
   TRY(children);
   std::sort(children->begin(), children->end());
   return *std::move(children);

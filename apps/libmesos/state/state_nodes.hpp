@@ -7,7 +7,7 @@
 //      to learn whether the write succeeded. If other writers have changed the node so that this
 //      cannot be determined, the call fails with an error that says so.
 //
-// Only give_up_waiting() is thread-safe.
+// Only stop_waiting() is thread-safe.
 #pragma once
 
 #include <atomic>
@@ -29,7 +29,7 @@ class StateNodes {
   [[nodiscard]] Result<StateAnswer> expunge(const StateVariable& variable, StateFuture& future);
   [[nodiscard]] Result<StateAnswer> names(const StateFuture& future);
   // Makes current and future calls fail, instead of waiting, when no server is reachable.
-  void give_up_waiting() { patient_ = false; }
+  void stop_waiting() { waits_for_server_ = false; }
 
  private:
   using Step = ZooKeeperSession::Step;
@@ -42,7 +42,7 @@ class StateNodes {
 
   [[nodiscard]] Result<void> connect();
   template <class Ask>
-  auto until_answered(const StateFuture& future, const Ask& ask) -> decltype(ask());
+  auto retry_request(const StateFuture& future, const Ask& ask) -> decltype(ask());
   [[nodiscard]] Result<Found> read(const std::string& name, const StateFuture& future);
   [[nodiscard]] Result<Outcome::Kind> write(const Step& step, StateFuture& future);
   [[nodiscard]] Result<void> make_folders();
@@ -51,7 +51,7 @@ class StateNodes {
   const StoreAccess access_;
   std::shared_ptr<ZooKeeperSession> session_;
   bool reachable_ = true;
-  std::atomic<bool> patient_ = true;
+  std::atomic<bool> waits_for_server_ = true;
 };
 
 }  // namespace meseta::libmesos

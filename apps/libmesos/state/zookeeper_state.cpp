@@ -124,7 +124,7 @@ ZooKeeperState::ZooKeeperState(std::shared_ptr<Queue> queue) : queue_(std::move(
 }
 
 ZooKeeperState::~ZooKeeperState() {
-  queue_->nodes.give_up_waiting();
+  queue_->nodes.stop_waiting();
   const std::lock_guard lock(queue_->mutex);
   queue_->closed = true;
   queue_->changed.notify_one();
