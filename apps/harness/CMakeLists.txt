@@ -1,3 +1,3 @@
 meseta_library(harness DEPS planning backends_linux INTERNAL ".*"
   COLD check/* processes/* trials/* judge/* front/* !front/leader_front faults/* !faults/faulty_connections world/live_faults
-       tasks/played_executor tasks/played_machines tasks/played_tasks)
+       tasks/simulated_executor tasks/simulated_machines tasks/simulated_tasks)

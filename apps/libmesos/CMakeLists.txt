@@ -22,7 +22,7 @@ target_sources(mesos_jni PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR
 target_include_directories(mesos_jni PUBLIC ${meseta_include_roots})
 meseta_compile_options(mesos_jni UNSANITIZED EXCEPTIONS)
 meseta_join(mesos_jni COLD state/* jni/future_natives jni/java_variable jni/library_natives jni/refused_natives jni/state_natives
-  drivers/executor_environment drivers/framework_terms drivers/master_access drivers/subscriber drivers/tls_variables
+  drivers/executor_environment drivers/framework_settings drivers/master_access drivers/subscriber drivers/tls_variables
   ../../libs/api/error_texts ../../libs/api/json/* ../../libs/api/master_info ../../libs/api/v0/* ../../backends/linux/io/coordination/* ../../backends/linux/io/net/address
   ../../backends/linux/io/net/*probe* ../../backends/linux/io/net/socket_file ../../backends/linux/io/net/tls ../../backends/linux/io/os/* ../../engine/* ../../libs/text/*)
 target_compile_options(mesos_jni PRIVATE -fno-semantic-interposition -ffunction-sections -fdata-sections)

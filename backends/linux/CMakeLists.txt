@@ -38,7 +38,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     daemon/transport/security_watch
                     # What each start and end of a task runs is hot.
                     containers/private_network/* containers/secrets/* containers/volumes/* containers/hooks/lost_agent_hook containers/common/persistent_volume
-                    containers/common/container_namespace containers/common/credential_helper containers/common/host_resolver containers/common/image_reference containers/common/kept_files
+                    containers/common/container_namespace containers/common/credential_helper containers/common/host_resolver containers/common/image_reference containers/common/download_caches
                     containers/common/leftover_processes containers/common/network_folder containers/common/network_members containers/common/registry_login
                     containers/containerizers/checks containers/containerizers/confinement containers/containerizers/docker/* containers/containerizers/fetch_command containers/containerizers/known_isolators
                     containers/containerizers/module_containerizer containers/containerizers/port_watch containers/devices/*

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "engine/base/check.hpp"
-#include "planning/calibrate/master_wires.hpp"
+#include "planning/calibrate/master_connections.hpp"
 
 namespace meseta::bench {
 

@@ -15,7 +15,7 @@
 #include "engine/base/check.hpp"
 #include "mesos/internal/messages.pb.h"
 #include "mesos/v1/scheduler/scheduler.pb.h"
-#include "planning/calibrate/master_wires.hpp"
+#include "planning/calibrate/master_connections.hpp"
 
 namespace meseta::bench {
 

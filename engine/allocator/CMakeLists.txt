@@ -1,1 +1,1 @@
-meseta_library(engine_allocator INTERNAL rooms DEPS engine_base engine_resources engine_constraints engine_demand)
+meseta_library(engine_allocator INTERNAL preemption_access DEPS engine_base engine_resources engine_constraints engine_demand)

@@ -210,7 +210,7 @@ class Allocator : public AllocatorBooks {
   [[nodiscard]] Resources with_better_cards(AgentId agent, const Resources& resources) const;
 
   class PreemptionAccess;  // The part of the allocator's interface that preemption uses. See
-                           // rooms.hpp.
+                           // preemption_access.hpp.
 };
 
 }  // namespace meseta

@@ -15,7 +15,7 @@
 #include "engine/resources/quantities.hpp"
 #include "engine/resources/resource_name.hpp"
 #include "engine/resources/role_weight.hpp"
-#include "engine/resources/team_terms.hpp"
+#include "engine/resources/team_settings.hpp"
 
 namespace meseta {
 

@@ -30,7 +30,7 @@
 #include "engine/base/id.hpp"
 #include "engine/base/result.hpp"
 #include "engine/resources/resources.hpp"
-#include "engine/resources/team_terms.hpp"
+#include "engine/resources/team_settings.hpp"
 
 namespace meseta {
 

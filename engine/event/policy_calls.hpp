@@ -9,7 +9,7 @@
 #include "engine/resources/quota_config.hpp"
 #include "engine/resources/rate_limits.hpp"
 #include "engine/resources/role_weight.hpp"
-#include "engine/resources/team_terms.hpp"
+#include "engine/resources/team_settings.hpp"
 
 namespace meseta {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "engine/allocator/rooms.hpp"
+#include "engine/allocator/preemption_access.hpp"
 #include "engine/base/int128.hpp"
 #include "engine/master/master.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/resources/quantities.hpp"
-#include "engine/resources/team_terms.hpp"
+#include "engine/resources/team_settings.hpp"
 
 namespace meseta {
 

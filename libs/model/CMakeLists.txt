@@ -2,8 +2,8 @@
 meseta_library(model_traces FOLDER traces DEPS text engine_event COLD traces/even_model
   INTERNAL drawn_days job_links odd_rows sacct sacct_row saved_time slurm_words usage_record usage_sums)
 meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_demand
-  INTERNAL agent_blocks all_offers allotted_jobs imitated_turns job_chains job_demand job_graph job_host job_starter
-           offer_collector offer_turns own_offers rule_book single_tasks turn_taker whole_jobs
+  INTERNAL agent_blocks all_offers allotted_jobs simulated_offer_turns job_chains job_demand job_graph job_host job_starter
+           offer_collector offer_turns own_offers placement_ledger single_tasks turn_taker whole_jobs
            fair_tree slurm_limit_book slurm_node_map slurm_scheduler)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services COLD scenario/external_kinds
   INTERNAL external_kinds longest_chain other_work price priorities)

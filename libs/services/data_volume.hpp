@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "engine/base/id.hpp"
-#include "engine/resources/team_terms.hpp"
+#include "engine/resources/team_settings.hpp"
 #include "services/task_parts.hpp"
 
 namespace meseta::services {

@@ -19,7 +19,7 @@
 #include "services/network/address_book.hpp"
 #include "services/offers/agent_roster.hpp"
 #include "services/offers/agent_rules.hpp"
-#include "services/offers/room_shapes.hpp"
+#include "services/offers/demand_shapes.hpp"
 #include "services/reconcile/end_cause.hpp"
 #include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/image_pulls.hpp"

@@ -21,7 +21,7 @@
 #include "services/network/network_entry.hpp"
 #include "services/offers/agent_roster.hpp"
 #include "services/offers/agent_rules.hpp"
-#include "services/offers/misfits.hpp"
+#include "services/offers/unfit_reasons.hpp"
 #include "services/policy.hpp"
 #include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/ordering.hpp"

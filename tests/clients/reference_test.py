@@ -79,7 +79,7 @@ def written() -> set[Told]:
 class Pages(unittest.TestCase):
     def test_the_page_on_why_has_each_reason(self) -> None:
         sources = "".join(Path("backends/linux/daemon/why", name).read_text(encoding="utf-8")
-                          for name in ("obstacle_words.cpp", "why_page.cpp"))
+                          for name in ("wait_reason_text.cpp", "why_page.cpp"))
         listed = {name for row in rows("docs/reference/diagnosis.md", "Reasons") for name in names(row[0])} - {"reason"}
         self.assertEqual(listed, set(re.findall(r'\{\s*"([a-z_]+)",', sources)))
 

@@ -3,7 +3,7 @@
 
 #include "services/abilities/cluster_findings.hpp"
 #include "services/host.hpp"
-#include "services/offers/misfits.hpp"
+#include "services/offers/unfit_reasons.hpp"
 #include "services/reconcile/end_cause.hpp"
 #include "services/report/agent_remarks.hpp"
 #include "services/report/condition.hpp"

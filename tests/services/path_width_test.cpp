@@ -1,9 +1,9 @@
-#include "services/network/path_width.hpp"
-
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
+
+#include "services/network/path_mtu.hpp"
 
 namespace meseta::services {
 namespace {

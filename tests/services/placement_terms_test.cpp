@@ -1,11 +1,10 @@
-#include "services/report/placement_terms.hpp"
-
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include <random>
 
 #include "services/abilities/needs.hpp"
+#include "services/report/placement_settings.hpp"
 
 namespace meseta::services {
 namespace {

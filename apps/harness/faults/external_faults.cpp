@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
-#include "harness/faults/fault_book.hpp"
+#include "harness/faults/fault_tracker.hpp"
 #include "harness/faults/faulty_connections.hpp"
 #include "harness/world/live_world.hpp"
 #include "model/scenario/fault_kinds.hpp"

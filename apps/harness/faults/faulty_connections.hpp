@@ -17,7 +17,7 @@
 #include <string_view>
 
 #include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
-#include "harness/faults/fault_book.hpp"
+#include "harness/faults/fault_tracker.hpp"
 #include "harness/observer/framework_observer.hpp"
 
 namespace meseta::harness {

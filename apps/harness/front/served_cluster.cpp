@@ -16,7 +16,7 @@
 #include "harness/front/leader_front.hpp"
 #include "harness/front/master_announcer.hpp"
 #include "harness/tasks/addresses.hpp"
-#include "harness/tasks/played_tasks.hpp"
+#include "harness/tasks/simulated_tasks.hpp"
 
 namespace meseta::harness {
 

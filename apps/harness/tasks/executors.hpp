@@ -1,6 +1,6 @@
 // Executors is the interface to the components that represent custom executors in a simulated
-// cluster. Each component either simulates an executor (played_executor.hpp), or relays messages to
-// and from the executor's real process.
+// cluster. Each component either simulates an executor (simulated_executor.hpp), or relays messages
+// to and from the executor's real process.
 //
 // The launcher posts SessionOpened to a component whenever an agent is ready for the executor to
 // subscribe. It posts TaskEnded, with the name of the executor's process, when that process has

@@ -12,7 +12,7 @@
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
 #include "harness/processes/descendants.hpp"
-#include "harness/trials/machine_room.hpp"
+#include "harness/trials/machine_capacity.hpp"
 #include "harness/trials/trial_keeper.hpp"
 #include "planning/run/stopwatch.hpp"
 

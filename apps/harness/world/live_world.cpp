@@ -8,8 +8,8 @@
 #include "backends/sim/world_host.hpp"
 #include "engine/base/try.hpp"
 #include "harness/tasks/addresses.hpp"
-#include "harness/world/border.hpp"
 #include "harness/world/live_faults.hpp"
+#include "harness/world/live_transport.hpp"
 #include "model/scenario/leadership.hpp"
 #include "planning/run/simulation.hpp"
 

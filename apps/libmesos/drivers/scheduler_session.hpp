@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "backends/linux/io/client/api_stream.hpp"
-#include "libmesos/drivers/framework_terms.hpp"
+#include "libmesos/drivers/framework_settings.hpp"
 #include "libmesos/drivers/scheduler_driver.hpp"
 
 namespace meseta::libmesos {

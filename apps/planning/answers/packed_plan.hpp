@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "planning/answers/state_source.hpp"
-#include "planning/search/survival.hpp"
+#include "planning/search/domain_loss_check.hpp"
 
 namespace meseta::planning {
 

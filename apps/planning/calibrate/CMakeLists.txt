@@ -1,1 +1,1 @@
-meseta_library(planning_calibrate DEPS planning backends_linux COLD * !master_wires !mock_*)
+meseta_library(planning_calibrate DEPS planning backends_linux COLD * !master_connections !mock_*)

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "engine/event/bodies.hpp"
-#include "planning/calibrate/master_wires.hpp"
+#include "planning/calibrate/master_connections.hpp"
 
 namespace meseta::planning {
 

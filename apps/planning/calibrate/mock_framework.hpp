@@ -12,7 +12,7 @@
 
 #include "api/framework_codec.hpp"
 #include "engine/event/bodies.hpp"
-#include "planning/calibrate/master_wires.hpp"
+#include "planning/calibrate/master_connections.hpp"
 
 namespace meseta::planning {
 

@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "planning/import/cluster_snapshot.hpp"
-#include "services/report/placement_terms.hpp"
+#include "services/report/placement_settings.hpp"
 #include "text/page_values.hpp"
 
 namespace meseta::planning {

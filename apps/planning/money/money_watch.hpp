@@ -4,7 +4,7 @@
 
 #include "backends/sim/checkers/checker.hpp"
 #include "backends/sim/world.hpp"
-#include "planning/money/money_book.hpp"
+#include "planning/money/cost_ledger.hpp"
 
 namespace meseta::planning {
 

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "planning/moves/arrangement.hpp"
-#include "planning/moves/obstacles.hpp"
+#include "planning/moves/unfit_counts.hpp"
 
 namespace meseta::planning {
 

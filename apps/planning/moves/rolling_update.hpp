@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "planning/moves/kube_scheduler.hpp"
-#include "planning/moves/obstacles.hpp"
+#include "planning/moves/unfit_counts.hpp"
 #include "planning/moves/wanted_workloads.hpp"
 
 namespace meseta::planning {

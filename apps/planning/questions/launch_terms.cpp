@@ -2,7 +2,7 @@
 
 #include "services/instance.hpp"
 #include "services/offers/service_rules.hpp"
-#include "services/report/placement_terms.hpp"
+#include "services/report/placement_settings.hpp"
 #include "services/state.hpp"
 
 namespace meseta::planning {

@@ -8,7 +8,7 @@
 #include "model/reader/reader.hpp"
 #include "model/results/external_figures.hpp"
 #include "model/results/money_figures.hpp"
-#include "planning/money/money_book.hpp"
+#include "planning/money/cost_ledger.hpp"
 #include "planning/run/backend.hpp"
 #include "planning/run/module_arguments.hpp"
 #include "text/shell_word.hpp"

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "planning/search/reach.hpp"
+#include "planning/search/eligible_agents.hpp"
 
 namespace meseta::planning {
 

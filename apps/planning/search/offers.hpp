@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "planning/search/covering.hpp"
-#include "planning/search/survival.hpp"
+#include "planning/search/domain_loss_check.hpp"
 
 namespace meseta::planning {
 

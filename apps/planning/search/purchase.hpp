@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "planning/search/domain_loss_check.hpp"
 #include "planning/search/mix_queue.hpp"
-#include "planning/search/survival.hpp"
 
 namespace meseta::planning {
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "planning/moves/kube_scheduler.hpp"
-#include "planning/search/survival.hpp"
+#include "planning/search/domain_loss_check.hpp"
 
 namespace meseta::planning {
 

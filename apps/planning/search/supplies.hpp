@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "planning/search/survival.hpp"
+#include "planning/search/domain_loss_check.hpp"
 
 namespace meseta::planning {
 

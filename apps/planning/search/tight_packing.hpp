@@ -11,7 +11,7 @@
 #include <span>
 
 #include "planning/moves/moves.hpp"
-#include "planning/search/reach.hpp"
+#include "planning/search/eligible_agents.hpp"
 
 namespace meseta::planning {
 

@@ -8,7 +8,7 @@
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
 #include "model/results/money_figures.hpp"
-#include "planning/money/money_book.hpp"
+#include "planning/money/cost_ledger.hpp"
 #include "planning/report/run_layout.hpp"
 #include "planning/run/module_arguments.hpp"
 #include "planning/run/replay_error.hpp"

@@ -9,7 +9,7 @@
 #include "engine/event/encoder.hpp"
 #include "model/results/measures.hpp"
 #include "model/results/money_figures.hpp"
-#include "planning/money/money_book.hpp"
+#include "planning/money/cost_ledger.hpp"
 #include "planning/run/replay_error.hpp"
 #include "planning/trials/trial.hpp"
 

@@ -12,7 +12,7 @@
 
 #include "backends/linux/accounts/accounts.hpp"
 #include "engine/authorizer/authorization_policy.hpp"
-#include "engine/resources/team_terms.hpp"
+#include "engine/resources/team_settings.hpp"
 
 namespace meseta::accounts {
 

@@ -11,7 +11,7 @@
 
 #include <vector>
 
-#include "engine/allocator/rooms.hpp"
+#include "engine/allocator/preemption_access.hpp"
 #include "engine/master/preemption/loan.hpp"
 #include "engine/master/state.hpp"
 

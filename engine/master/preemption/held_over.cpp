@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "engine/master/preemption/occupancy.hpp"
-#include "engine/master/preemption/room_maker.hpp"
+#include "engine/master/preemption/preemptor.hpp"
 
 namespace meseta::master {
 

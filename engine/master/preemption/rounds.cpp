@@ -29,7 +29,7 @@
 #include "engine/master/job_parts.hpp"
 #include "engine/master/offers.hpp"
 #include "engine/master/preemption/held_over.hpp"
-#include "engine/master/preemption/room_maker.hpp"
+#include "engine/master/preemption/preemptor.hpp"
 #include "engine/master/quota_calls.hpp"
 
 namespace meseta::master {

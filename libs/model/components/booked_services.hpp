@@ -6,7 +6,7 @@
 #include <memory>
 #include <span>
 
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 #include "services/change.hpp"
 #include "services/offers/agent_rules.hpp"
 

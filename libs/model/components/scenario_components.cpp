@@ -13,7 +13,7 @@
 #include "model/scenario/leadership.hpp"
 #include "model/workload/job_chains.hpp"
 #include "model/workload/load_follower.hpp"
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 #include "modules/loader/modules.hpp"
 #include "services/data/volume_guard.hpp"
 #include "services/policy.hpp"

@@ -12,7 +12,7 @@
 #include "engine/master/preemption_options.hpp"
 #include "engine/resources/rate_limits.hpp"
 #include "engine/resources/role_weight.hpp"
-#include "engine/resources/team_terms.hpp"
+#include "engine/resources/team_settings.hpp"
 
 namespace meseta {
 

@@ -3,7 +3,7 @@
 #include <string>
 #include <utility>
 
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 
 namespace meseta {
 

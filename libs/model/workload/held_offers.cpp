@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 
 namespace meseta {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "engine/demand/validation.hpp"
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 
 namespace meseta {
 

@@ -7,7 +7,7 @@
 
 #include "engine/base/check.hpp"
 #include "model/workload/agent_blocks.hpp"
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 
 namespace meseta {
 

@@ -5,11 +5,11 @@
 
 #include "model/workload/all_offers.hpp"
 #include "model/workload/allotted_jobs.hpp"
-#include "model/workload/imitated_turns.hpp"
 #include "model/workload/job_demand.hpp"
 #include "model/workload/offer_turns.hpp"
 #include "model/workload/own_offers.hpp"
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
+#include "model/workload/simulated_offer_turns.hpp"
 #include "model/workload/single_tasks.hpp"
 #include "model/workload/slurm_scheduler.hpp"
 

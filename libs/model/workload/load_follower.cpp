@@ -6,7 +6,7 @@
 
 #include "engine/base/check.hpp"
 #include "model/workload/pinning.hpp"
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 
 namespace meseta {
 

@@ -19,7 +19,7 @@
 #include "model/workload/invariants.hpp"
 #include "model/workload/load.hpp"
 #include "model/workload/placer.hpp"
-#include "model/workload/task_terms.hpp"
+#include "model/workload/task_preemption_settings.hpp"
 
 namespace meseta {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "model/workload/job_starter.hpp"
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 
 namespace meseta {
 

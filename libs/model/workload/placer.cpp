@@ -6,7 +6,7 @@
 #include "engine/base/check.hpp"
 #include "engine/base/int128.hpp"
 #include "model/workload/cards_choice.hpp"
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 
 namespace meseta {
 

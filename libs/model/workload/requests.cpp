@@ -7,7 +7,7 @@
 #include "engine/demand/validation.hpp"
 #include "model/workload/agent_classes.hpp"
 #include "model/workload/load.hpp"
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 
 namespace meseta {
 

@@ -5,7 +5,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/demand/copy.hpp"
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 
 namespace meseta {
 

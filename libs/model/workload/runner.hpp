@@ -34,7 +34,7 @@
 #include "model/workload/load.hpp"
 #include "model/workload/pinning.hpp"
 #include "model/workload/requests.hpp"
-#include "model/workload/task_terms.hpp"
+#include "model/workload/task_preemption_settings.hpp"
 #include "model/workload/wait_reasons.hpp"
 
 namespace meseta {

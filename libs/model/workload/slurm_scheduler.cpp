@@ -4,7 +4,7 @@
 #include <tuple>
 #include <utility>
 
-#include "model/workload/rule_book.hpp"
+#include "model/workload/placement_ledger.hpp"
 
 namespace meseta {
 

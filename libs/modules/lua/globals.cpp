@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "modules/lua/late_facts.hpp"
+#include "modules/lua/lazy_agent_facts.hpp"
 #include "modules/lua/ratios.hpp"
 #include "modules/lua/script.hpp"
 

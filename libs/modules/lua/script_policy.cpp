@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "modules/lua/agent_rank_cache.hpp"
 #include "modules/lua/arguments.hpp"
-#include "modules/lua/known_ranks.hpp"
-#include "modules/lua/late_facts.hpp"
+#include "modules/lua/lazy_agent_facts.hpp"
 #include "modules/lua/ratios.hpp"
 #include "modules/lua/snapshot.hpp"
 

@@ -10,7 +10,7 @@
 #include "engine/resources/role.hpp"
 #include "services/abilities/needs.hpp"
 #include "services/host.hpp"
-#include "services/offers/misfits.hpp"
+#include "services/offers/unfit_reasons.hpp"
 #include "services/reconcile/instance_launch.hpp"
 #include "services/report/condition.hpp"
 #include "services/rollout.hpp"

@@ -5,7 +5,7 @@
 
 #include "services/network/address_book.hpp"
 #include "services/network/port_check.hpp"
-#include "services/offers/misfits.hpp"
+#include "services/offers/unfit_reasons.hpp"
 #include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/suspicion.hpp"

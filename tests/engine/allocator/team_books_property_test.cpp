@@ -5,7 +5,7 @@
 #include <array>
 #include <random>
 
-#include "engine/allocator/rooms.hpp"
+#include "engine/allocator/preemption_access.hpp"
 #include "tests/builders/allocation.hpp"
 #include "tests/builders/demand.hpp"
 #include "tests/fakes/glob_matchers.hpp"

@@ -7,7 +7,7 @@
 
 #include "backends/linux/io/os/temporary_folder.hpp"
 #include "harness/trials/fair_clock.hpp"
-#include "harness/trials/machine_room.hpp"
+#include "harness/trials/machine_capacity.hpp"
 
 namespace meseta::harness::busy_machine_test {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "backends/linux/io/coordination/etcd_room.hpp"
+#include "backends/linux/io/coordination/etcd_usage.hpp"
 #include "backends/linux/io/coordination/zookeeper_logs.hpp"
 #include "services/report/condition.hpp"
 #include "text/readable.hpp"

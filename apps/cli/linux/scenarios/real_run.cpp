@@ -10,7 +10,7 @@
 #include "cli/flags/init_path.hpp"
 #include "cli/run/run_scenario.hpp"
 #include "engine/base/try.hpp"
-#include "planning/money/money_book.hpp"
+#include "planning/money/cost_ledger.hpp"
 #include "planning/report/run_recorder.hpp"
 #include "planning/run/crash_report.hpp"
 #include "planning/run/stopwatch.hpp"

@@ -1,7 +1,7 @@
 # A separate program, so that unpacking an untrusted archive has only the rights of its task.
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-meseta_borrow(sources backends/linux/containers/common kept_files layer_lock)
-meseta_borrow(sources backends/linux/io/os disk_room folder_tree percent read_file)
+meseta_borrow(sources backends/linux/containers/common download_caches layer_lock)
+meseta_borrow(sources backends/linux/io/os disk_capacity folder_tree percent read_file)
 add_executable(meseta_fetch ${sources})
 meseta_compile_options(meseta_fetch)
 meseta_join(meseta_fetch COLD ALL)

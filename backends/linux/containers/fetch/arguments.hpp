@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/containers/common/kept_files.hpp"
+#include "backends/linux/containers/common/download_caches.hpp"
 #include "backends/linux/io/os/owner.hpp"
 #include "engine/base/result.hpp"
 

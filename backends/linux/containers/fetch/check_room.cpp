@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 
 namespace meseta {
 

@@ -9,7 +9,7 @@
 //
 //   --uid N        with --gid and --group: the user who reads and writes the files
 //   --report N     a descriptor that gets one line with the cause of a failure
-//   --kept-...     caches from which files may be removed to free disk space (room_maker.hpp)
+//   --kept-...     caches from which files may be removed to free disk space (cache_evictor.hpp)
 //   --hadoop...    the program for hdfs:// and s3a://, and its environment (hadoop_source.hpp)
 //   --uri URI      a URL or an absolute path; #sha256=HEX at its end is the digest that the content
 //                  must have
@@ -38,9 +38,9 @@
 
 #include "backends/linux/containers/fetch/arguments.hpp"
 #include "backends/linux/containers/fetch/cache_entry.hpp"
+#include "backends/linux/containers/fetch/cache_evictor.hpp"
 #include "backends/linux/containers/fetch/curl_client.hpp"
 #include "backends/linux/containers/fetch/new_file.hpp"
-#include "backends/linux/containers/fetch/room_maker.hpp"
 #include "backends/linux/containers/fetch/shown_text.hpp"
 #include "backends/linux/containers/fetch/source.hpp"
 #include "backends/linux/containers/fetch/task_output.hpp"

@@ -9,8 +9,8 @@
 #include <cstring>
 #include <filesystem>
 
+#include "backends/linux/containers/fetch/cache_evictor.hpp"
 #include "backends/linux/containers/fetch/check_room.hpp"
-#include "backends/linux/containers/fetch/room_maker.hpp"
 
 namespace meseta {
 

@@ -14,9 +14,9 @@
 #include <string_view>
 #include <vector>
 
+#include "backends/linux/containers/fetch/cache_evictor.hpp"
 #include "backends/linux/containers/fetch/check_room.hpp"
 #include "backends/linux/containers/fetch/new_file.hpp"
-#include "backends/linux/containers/fetch/room_maker.hpp"
 #include "backends/linux/containers/fetch/task_output.hpp"
 #include "engine/base/try.hpp"
 

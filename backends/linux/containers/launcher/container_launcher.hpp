@@ -21,7 +21,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/containers/common/kept_files.hpp"
+#include "backends/linux/containers/common/download_caches.hpp"
 #include "backends/linux/containers/containerizers/containerizers.hpp"
 #include "backends/linux/containers/launcher/driver_variables.hpp"
 #include "backends/linux/containers/launcher/host_launcher.hpp"

@@ -7,7 +7,7 @@
 #include "backends/linux/containers/common/init_protocol.hpp"
 #include "backends/linux/containers/common/task_folder.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "engine/resources/json_value.hpp"

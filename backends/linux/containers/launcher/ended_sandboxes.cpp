@@ -14,7 +14,7 @@
 #include "backends/linux/containers/common/sandbox_list.hpp"
 #include "backends/linux/containers/common/task_folder.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/long_output.hpp"
 #include "backends/linux/io/os/output_times.hpp"

@@ -10,7 +10,7 @@
 #include "backends/linux/containers/common/sandbox.hpp"
 #include "backends/linux/containers/common/task_folder.hpp"
 #include "backends/linux/containers/launcher/ended_sandboxes.hpp"
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/output_times.hpp"
 

@@ -24,7 +24,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/containers/common/kept_files.hpp"
+#include "backends/linux/containers/common/download_caches.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
 #include "engine/base/time.hpp"
 

@@ -13,7 +13,7 @@
 #include <optional>
 #include <string>
 
-#include "backends/linux/containers/launcher/group_terms.hpp"
+#include "backends/linux/containers/launcher/group_options.hpp"
 #include "engine/event/messages.hpp"
 
 namespace meseta {

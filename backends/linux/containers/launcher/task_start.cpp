@@ -11,7 +11,7 @@
 #include "backends/linux/containers/launcher/task_variables.hpp"
 #include "backends/linux/containers/secrets/executor_secrets.hpp"
 #include "backends/linux/containers/volumes/named/plugin_mounts.hpp"
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 #include "backends/linux/io/os/secret.hpp"
 #include "engine/base/try.hpp"
 

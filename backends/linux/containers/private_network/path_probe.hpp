@@ -2,7 +2,7 @@
 //
 // Small requests pass through any working path, so they show which machines are down. Large
 // requests measure the largest packet that each path carries, which is called its width. The rules
-// for both are in peer_liveness.hpp and path_width.hpp in services/network.
+// for both are in peer_liveness.hpp and path_mtu.hpp in services/network.
 #pragma once
 
 #include <map>
@@ -12,7 +12,7 @@
 #include "backends/linux/containers/private_network/router.hpp"
 #include "backends/linux/containers/private_network/router_table.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
-#include "services/network/path_width.hpp"
+#include "services/network/path_mtu.hpp"
 
 namespace meseta::private_network {
 

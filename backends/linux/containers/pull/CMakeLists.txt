@@ -1,8 +1,8 @@
 # A separate program, so that no agent ever waits for a registry or unpacks an image.
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-meseta_borrow(sources backends/linux/containers/common credential_helper health_words image_reference layer_lock registry_login kept_files plan)
+meseta_borrow(sources backends/linux/containers/common credential_helper health_words image_reference layer_lock registry_login download_caches plan)
 meseta_borrow(sources libs/text base64)
-meseta_borrow(sources backends/linux/io/os folder_tree percent disk_room read_file)
+meseta_borrow(sources backends/linux/io/os folder_tree percent disk_capacity read_file)
 meseta_borrow(sources backends/linux/containers/fetch curl_client check_room sha256 shown_text)
 meseta_borrow(sources engine/resources json_value text_cursor)
 add_executable(meseta_pull ${sources})

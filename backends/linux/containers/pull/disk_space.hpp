@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "backends/linux/containers/common/kept_files.hpp"
+#include "backends/linux/containers/common/download_caches.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {

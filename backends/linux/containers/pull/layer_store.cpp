@@ -16,7 +16,7 @@
 #include <system_error>
 #include <utility>
 
-#include "backends/linux/containers/common/kept_files.hpp"
+#include "backends/linux/containers/common/download_caches.hpp"
 #include "backends/linux/containers/common/layer_lock.hpp"
 #include "backends/linux/containers/fetch/check_room.hpp"
 #include "backends/linux/containers/fetch/sha256.hpp"

@@ -9,8 +9,8 @@
 //     STORE/uses/CONTAINER    the layers that a container uses, one per line; the agent removes it
 //
 // A layer gets its final name only when it is completely on the disk. Layers that no container uses
-// are removed when their disk space is needed (common/kept_files.hpp). Several processes may use
-// the store at the same time.
+// are removed when their disk space is needed (common/download_caches.hpp). Several processes may
+// use the store at the same time.
 #pragma once
 
 #include <cstdint>

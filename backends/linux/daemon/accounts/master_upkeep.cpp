@@ -9,7 +9,7 @@
 
 #include "backends/linux/accounts/etcd_member.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 #include "backends/linux/io/os/programs.hpp"
 #include "backends/linux/io/store/backup_file.hpp"
 #include "backends/linux/io/store/remote_registry.hpp"

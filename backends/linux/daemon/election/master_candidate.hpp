@@ -9,7 +9,7 @@
 
 #include "backends/linux/daemon/election/agent_probes.hpp"
 #include "backends/linux/daemon/election/election.hpp"
-#include "backends/linux/daemon/election/write_watch.hpp"
+#include "backends/linux/daemon/election/registry_write_monitor.hpp"
 #include "backends/linux/daemon/log/event_log.hpp"
 #include "backends/linux/io/net/http_message.hpp"
 #include "backends/linux/io/net/tls.hpp"

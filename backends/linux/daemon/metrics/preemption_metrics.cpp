@@ -1,6 +1,6 @@
 #include "backends/linux/daemon/metrics/preemption_metrics.hpp"
 
-#include "engine/allocator/rooms.hpp"
+#include "engine/allocator/preemption_access.hpp"
 #include "engine/master/loans.hpp"
 
 namespace meseta {

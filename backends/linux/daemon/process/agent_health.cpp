@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "backends/linux/containers/launcher/disk_users.hpp"
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 
 namespace meseta {
 

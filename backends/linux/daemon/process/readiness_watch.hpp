@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "backends/linux/daemon/log/event_log.hpp"
-#include "backends/linux/io/coordination/etcd_room.hpp"
+#include "backends/linux/io/coordination/etcd_usage.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/services/master/secrets_key.hpp"
 

@@ -10,7 +10,7 @@
 #include "backends/linux/containers/volumes/guard_file.hpp"
 #include "backends/linux/containers/volumes/volume_store.hpp"
 #include "backends/linux/io/net/secret_hash.hpp"
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 #include "backends/linux/io/os/fault_point.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/secret.hpp"

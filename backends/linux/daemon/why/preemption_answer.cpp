@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "backends/linux/daemon/pages/page.hpp"
-#include "engine/allocator/rooms.hpp"
+#include "engine/allocator/preemption_access.hpp"
 #include "text/readable.hpp"
 
 namespace meseta {

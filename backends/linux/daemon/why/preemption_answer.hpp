@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "backends/linux/daemon/pages/task_rank.hpp"
-#include "backends/linux/daemon/why/obstacle_words.hpp"
+#include "backends/linux/daemon/why/wait_reason_text.hpp"
 #include "engine/master/view.hpp"
 
 namespace meseta {

@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "backends/linux/daemon/pages/page.hpp"
-#include "backends/linux/daemon/why/obstacle_words.hpp"
 #include "backends/linux/daemon/why/preemption_answer.hpp"
 #include "backends/linux/daemon/why/reason_words.hpp"
+#include "backends/linux/daemon/why/wait_reason_text.hpp"
 #include "engine/master/team_limits.hpp"
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_cursor.hpp"

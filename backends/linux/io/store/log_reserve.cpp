@@ -7,7 +7,7 @@
 #include <cerrno>
 #include <cstdio>
 
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 
 namespace meseta {
 

@@ -13,7 +13,7 @@
 
 #include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/services/master/namespace_view.hpp"
-#include "backends/linux/services/master/network_news.hpp"
+#include "backends/linux/services/master/network_change.hpp"
 #include "engine/master/master.hpp"
 #include "services/network/network_tables.hpp"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "services/report/placement_terms.hpp"
+#include "services/report/placement_settings.hpp"
 #include "services/status.hpp"
 
 namespace meseta {

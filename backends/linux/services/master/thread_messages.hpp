@@ -17,7 +17,7 @@
 #include "backends/linux/services/master/namespace_change.hpp"
 #include "backends/linux/services/master/namespace_owners.hpp"
 #include "backends/linux/services/master/namespace_view.hpp"
-#include "backends/linux/services/master/network_news.hpp"
+#include "backends/linux/services/master/network_change.hpp"
 #include "services/abilities/abilities.hpp"
 
 namespace meseta {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "backends/linux/containers/common/image_reference.hpp"
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "backends/linux/io/os/read_file.hpp"

@@ -15,7 +15,7 @@
 #include <memory>
 #include <vector>
 
-#include "backends/linux/daemon/endpoints/operators/state_answers.hpp"
+#include "backends/linux/daemon/endpoints/operators/state_query_queue.hpp"
 
 namespace meseta {
 

@@ -17,7 +17,7 @@
 #include "backends/linux/daemon/endpoints/daemon_calls.hpp"
 #include "backends/linux/daemon/endpoints/operators/event_streams.hpp"
 #include "backends/linux/daemon/endpoints/operators/master_settings.hpp"
-#include "backends/linux/daemon/endpoints/operators/why_answers.hpp"
+#include "backends/linux/daemon/endpoints/operators/why_request_queue.hpp"
 
 namespace meseta {
 

@@ -9,7 +9,7 @@
 #include "backends/linux/containers/common/framework_file.hpp"
 #include "backends/linux/containers/common/sandbox.hpp"
 #include "backends/linux/containers/common/task_folder.hpp"
-#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_capacity.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
 
 namespace meseta {

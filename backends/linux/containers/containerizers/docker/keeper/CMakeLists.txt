@@ -2,7 +2,7 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 meseta_borrow(sources backends/linux/containers/containerizers/docker container_processes covered_folders engine image json_object pulled_images)
 meseta_borrow(sources backends/linux/io/net http_call)
-meseta_borrow(sources backends/linux/io/os disk_room processes read_file long_output output_times folder_tree percent signal_name)
+meseta_borrow(sources backends/linux/io/os disk_capacity processes read_file long_output output_times folder_tree percent signal_name)
 meseta_borrow(sources backends/linux/containers/common credential_helper image_reference registry_login kill_cgroup plan)
 meseta_borrow(sources backends/linux/containers/devices device_plan)
 meseta_borrow(sources backends/linux/containers/init agent_watch duty ending error_pipe fetcher folder_copy grace nested_keeper output output_writer privileges program)

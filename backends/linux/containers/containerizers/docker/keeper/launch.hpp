@@ -17,7 +17,7 @@
 #include "backends/linux/containers/common/plan.hpp"
 #include "backends/linux/containers/containerizers/docker/engine.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/image_volumes.hpp"
-#include "backends/linux/containers/containerizers/docker/keeper/orders.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/keeper_arguments.hpp"
 #include "backends/linux/containers/init/privileges.hpp"
 
 namespace meseta::docker {

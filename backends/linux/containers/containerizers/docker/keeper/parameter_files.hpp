@@ -8,7 +8,7 @@
 
 #include <string>
 
-#include "backends/linux/containers/containerizers/docker/keeper/orders.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/keeper_arguments.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/task_user.hpp"
 
 namespace meseta::docker {
