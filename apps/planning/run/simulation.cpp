@@ -214,7 +214,7 @@ void Simulation::add_removals(Summary& summary) const {
   }
 }
 
-void Simulation::fill_checks_and_watches(Summary& summary) const {
+void Simulation::add_violations(Summary& summary) const {
   summary.violations = world_.violations();
   if (const std::string disagreement = views_ ? views_->disagreement(world_) : "";
       !disagreement.empty()) {
@@ -222,6 +222,9 @@ void Simulation::fill_checks_and_watches(Summary& summary) const {
   }
   add_removals(summary);
   summary.stuck = world_.stuck();
+}
+
+void Simulation::add_outages(Summary& summary) const {
   for (std::uint32_t i = 0; i < summary.frameworks_detail.size(); ++i) {
     const bool has_services = services_ && services_->framework() == i;
     const Outage outage =
@@ -230,6 +233,9 @@ void Simulation::fill_checks_and_watches(Summary& summary) const {
     summary.outage = summary.outage + outage;
   }
   if (services_) summary.services = services_->summaries(world_.cast().services(), world_.end());
+}
+
+void Simulation::add_warnings(Summary& summary) const {
   if (const services::State* const state = world_.cast().services()) {
     for (const services::Service& job : state->services) {
       if (!job.terms.job || job.stage != services::Service::Stage::Stopped) continue;
@@ -245,8 +251,9 @@ void Simulation::fill_checks_and_watches(Summary& summary) const {
         "the simulated clock ends after 292 years, and this run came so close that its results "
         "can be wrong; use more agents, less work or a `duration`");
   }
-  if (victims_) victims_->fill(summary, world_.usage().total());
-  if (cards_) summary.gpu = cards_->use(world_.now());
+}
+
+void Simulation::add_failover(Summary& summary) const {
   const Failover& failover = world_.failover();
   if (failover.began < failover.ended && failover.ended < kTimeMax) {
     summary.failover = {.happened = true,
@@ -273,7 +280,12 @@ RunOutcome Simulation::outcome() {
     run.frameworks.push_back(world_.framework_id(i));
   }
   RunOutcome outcome = outcome_of(run, tally_);
-  fill_checks_and_watches(outcome.summary);
+  add_violations(outcome.summary);
+  add_outages(outcome.summary);
+  add_warnings(outcome.summary);
+  if (victims_) victims_->fill(outcome.summary, world_.usage().total());
+  if (cards_) outcome.summary.gpu = cards_->use(world_.now());
+  add_failover(outcome.summary);
   if (outcome.summary.recorded.jobs > 0) outcome.recorded = recorded_by_framework(run, tally_);
   if (money_) outcome.summary.money = money_->close(world_.end());
   if (recorder_ != nullptr) recorder_->finish(world_.end());

@@ -79,7 +79,10 @@ class Simulation final : private Observer {
     return scenario_.detail == Scenario::Detail::Placement;
   }
   void show_progress(Progress& progress, Time now, std::uint64_t events) const;
-  void fill_checks_and_watches(Summary& summary) const;
+  void add_violations(Summary& summary) const;
+  void add_outages(Summary& summary) const;
+  void add_warnings(Summary& summary) const;
+  void add_failover(Summary& summary) const;
   void add_removals(Summary& summary) const;
   [[nodiscard]] GoalParts::Totals totals(std::optional<std::uint32_t> framework) const;
 
