@@ -135,6 +135,10 @@ Result<Content> request(const Call::Request& from) {
   return RequestOffers{*std::move(demand)};
 }
 
+ShutdownExecutor shutdown_executor(const Call::Shutdown& from) {
+  return {{}, agent_id(from.agent_id().value()), Text(from.executor_id().value())};
+}
+
 Result<Content> call_content(const Call& call, const DefaultsOf& defaults_of, SchedulerCall& read) {
   const auto needs = [](bool there, const char* field, auto&& translated) -> Result<Content> {
     if (!there) return refuse(std::string(field) + ": missing");
@@ -187,11 +191,8 @@ Result<Content> call_content(const Call& call, const DefaultsOf& defaults_of, Sc
       return needs(call.has_reconcile_operations(), "reconcile_operations",
                    [&] { return reconcile_operations(call.reconcile_operations(), read); });
     case Call::SHUTDOWN:
-      return needs(call.has_shutdown(), "shutdown", [&] {
-        return ShutdownExecutor{{},
-                                agent_id(call.shutdown().agent_id().value()),
-                                Text(call.shutdown().executor_id().value())};
-      });
+      return needs(call.has_shutdown(), "shutdown",
+                   [&] { return shutdown_executor(call.shutdown()); });
     case Call::MESSAGE:
       return needs(call.has_message(), "message", [&] {
         return MessageToExecutor{{},
