@@ -448,8 +448,8 @@ void World::inspect() {
   checkers_.look(seen);
   const Master* const leading = leader();
   std::uint64_t walked = seen.frameworks.size() + (leading == nullptr ? 0 : leading->tasks());
-  // With the direct simulation, the leader has no record of most tasks, so the cost of a look
-  // depends on the number of agents.
+  // With the direct simulation, the leader has no record of most tasks, so the cost of an
+  // inspection depends on the number of agents.
   if (direct_) walked += agents_up_;
   next_inspection_ = turns_ + std::max(kTurnsPerInspectionMin, kTurnsPerTaskSeen * walked);
 }

@@ -12,7 +12,7 @@
 // The agents come and return a thousand at a time. They share the processors of one machine, so
 // together they would take longer for their handshakes than their own timeouts allow.
 //
-// The probe's agents have a process of their own, so that it does not wait for the other played
+// The probe's agents have a process of their own, so that it does not wait for the other simulated
 // ones. They are the first 50, and get no lasting tasks.
 #pragma once
 

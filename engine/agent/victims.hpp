@@ -5,8 +5,7 @@
 // reports that it finished or failed on its own. That exception does not apply to tasks of custom
 // executors, because a program can exit with any status on SIGTERM.
 //
-//     kill --grace period, kVictimExtraGrace--> its executor is shut down --shutdown grace-->
-//     killed
+//   kill --grace period, kVictimExtraGrace--> its executor is shut down --shutdown grace--> killed
 //
 // The executor is not shut down while it also has tasks that are not victims, because these tasks
 // may have a higher priority.

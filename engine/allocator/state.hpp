@@ -224,7 +224,8 @@ class AllocatorBooks::State {
   // The clients that keep their roles from lending, because they have no demand and so could not
   // get lent resources back. See lending.cpp.
   Bits lending_blockers;
-  // True if some role has stopped lending since the last call of Rooms::take_lending_stopped().
+  // True if some role has stopped lending since the last call of
+  // PreemptionAccess::take_lending_stopped().
   bool lending_stopped = false;
   // For each agent, the GPU cards on which the latest task failed. Agents without such cards have
   // no entry.

@@ -5,7 +5,7 @@
 //                  clients use or are offered, in any role
 //     awaited      the total resources of the agents that have not yet reregistered with a new
 //                  leader. Any team may be using any part of these resources
-//     remaining(t)      limit - consumed - awaited, at least 0
+//     remaining(t) limit - consumed - awaited, at least 0
 //
 // A reservation belongs to a team if one of the team's principals has made it, or if it is a
 // service's volume in the role of one of the team's namespaces. A shared volume is not charged to

@@ -36,7 +36,7 @@ enum class PreemptionWaitReason : std::uint8_t {
 struct ShapeOutlook {
   Ref<DemandShape> shape;
   Priority requested = 0;
-  // The effective priority: `asked`, capped at the highest priority that the role allows.
+  // The effective priority: `requested`, capped at the highest priority that the role allows.
   Priority priority = 0;
   Text lender;  // The role whose lent guarantee the shape can reclaim, or empty if there is none.
 

@@ -260,8 +260,8 @@ struct Rules {
   }
 };
 
-// A disruption budget. `away_max` is how many more of the selected tasks a drain may end before
-// their replacements run.
+// A disruption budget. `unavailable_max` is how many more of the selected tasks a drain may end
+// before their replacements run.
 struct Budget {
   std::string name;
   Selector tasks;

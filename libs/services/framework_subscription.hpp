@@ -2,9 +2,10 @@
 // what happens when the master refuses the subscription. The object's owner makes the actual
 // subscription, and stores id() and accepted_roles().
 //
-//     none --next()--> asked --note_subscribed()--> accepted --next()--> asked, with more roles
-//      ^                 |                             |
-//      +-----------------+-----------------------------+  note_refusal(), note_stopped(), forget()
+//     none --should_subscribe()--> asked --note_subscribed()--> accepted --should_subscribe()--+
+//      ^                             |                             |                           v
+//      +-----------------------------+-----------------------------+         asked, with more roles
+//        note_refusal(), note_stopped(), forget()
 //
 //   1. A subscription is replaced only if the services need a role or GPUs that it does not cover.
 //   2. A subscription is not replaced before the framework has an id, because that would create a

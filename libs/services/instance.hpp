@@ -37,8 +37,8 @@ enum class StopReason : std::uint8_t {
   Transfer,  // The instance's volume is being copied.
 };
 
-// A Departure says why and how urgently an instance must stop. The scheduler recomputes it in each
-// step.
+// A StopRequest says why and how urgently an instance must stop. The scheduler recomputes it in
+// each step.
 struct StopRequest {
   StopReason reason = StopReason::None;
   // True if the agent is being drained by force, so that `at_least` does not keep the instance

@@ -98,19 +98,19 @@ void OfferRequests::note_waits(std::span<const Need> needs, Time now) {
     if (need.scan_needs > 0) since = std::max(since, last.since);
     waits_[need.service->name] = {need.missing, need.scan_needs, since};
   }
-  for (auto& [role, look] : scans_) {
-    if (!curious.contains(role) && !look.repeated) look.until = std::min(look.until, now);
+  for (auto& [role, scan] : scans_) {
+    if (!curious.contains(role) && !scan.repeated) scan.until = std::min(scan.until, now);
   }
 }
 
 bool OfferRequests::should_scan(const std::string& role, bool asks, bool reviews, Time now) {
-  OfferScan& look = scans_[role];
-  if (!look.repeated || (asks && !look.has_demand)) look.pause_since = now;
-  look.has_demand = asks;
-  look.repeated = reviews;
-  const Time due = std::max(look.pause_since, look.until) + (asks ? kScanPauseMax : kScanPauseMin);
-  if (reviews && !awaits(due, now)) look.until = now + kScanDuration;
-  return awaits(look.until, now);
+  OfferScan& scan = scans_[role];
+  if (!scan.repeated || (asks && !scan.has_demand)) scan.pause_since = now;
+  scan.has_demand = asks;
+  scan.repeated = reviews;
+  const Time due = std::max(scan.pause_since, scan.until) + (asks ? kScanPauseMax : kScanPauseMin);
+  if (reviews && !awaits(due, now)) scan.until = now + kScanDuration;
+  return awaits(scan.until, now);
 }
 
 bool OfferRequests::ask_with_preemption(std::span<const Text> roles, std::span<const Need> needs,

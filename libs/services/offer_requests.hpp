@@ -13,7 +13,7 @@
 // A master that preempts would kill tasks for the spare copies, and also for a demand that is later
 // withdrawn. With such a master the order is reversed: the role first gets all offers for
 // kPatience, and then demands exactly the missing copies. If a need cannot be expressed as a shape,
-// the role takes a "look": it gets all offers for the time kScanDuration, and then sends its demand
+// the role makes a "scan": it gets all offers for the time kScanDuration, and then sends its demand
 // again. If victims are still ending by then, the master assigns their resources to the demand
 // again.
 #pragma once
@@ -105,7 +105,7 @@ class OfferRequests {
 
   void note_waits(std::span<const Need> needs, Time now);
   // Returns true if the role should now get the offers of all agents instead of sending its demand.
-  // `has_demand` is true if the role's demand has shapes that are waiting.
+  // `asks` is true if the role's demand has shapes that are waiting.
   [[nodiscard]] bool should_scan(const std::string& role, bool asks, bool reviews, Time now);
   // Returns true if `at` is still in the future. In that case it also makes sure that next() is no
   // later than `at`.

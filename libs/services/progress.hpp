@@ -27,7 +27,7 @@ struct Condition {
   std::string subject = {};
 };
 
-// A UnfitReason is the reason why an instance could not be placed on an agent or in a place, such
+// An UnfitReason is the reason why an instance could not be placed on an agent or in a place, such
 // as a zone.
 struct UnfitReason {
   enum class Kind : std::uint8_t { Rule, Resources, FullPlace, Maintenance, Ability };

@@ -82,7 +82,7 @@ struct SeedResults {
   // The number of seeds that passed although the framework gave up, for example by exiting with an
   // error.
   std::uint64_t abandoned = 0;
-  // The seeds that `gave_up` counts. Only the first 1,000 are kept.
+  // The seeds that `abandoned` counts. Only the first 1,000 are kept.
   std::set<std::uint64_t> abandoned_seeds;
   WithoutFaults without_faults = WithoutFaults::None;
   // True if the run without faults did not pass. That run is then the only result, and is listed

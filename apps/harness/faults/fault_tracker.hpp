@@ -33,8 +33,8 @@ class FaultTracker {
   FaultTracker(LiveWorld& world, Hooks hooks) : world_(world), hooks_(std::move(hooks)) {}
 
   void add(const ExternalFault& fault);
-  // If the book is full, removes the oldest fault that has ended. Returns false if the book is
-  // still full.
+  // If the tracker is full, removes the oldest fault that has ended. Returns false if the tracker
+  // is still full.
   [[nodiscard]] bool make_room();
   // Allows triggers to fire from now on. Before this call, calls and events are only counted.
   void open() { open_ = true; }

@@ -1,9 +1,8 @@
 // SimulatedExecutor is a component that simulates a custom executor. It speaks the executor
 // protocol with the engine's Agent, and asks the launcher to run its tasks.
 //
-//     agent --LaunchTasks, KillTask, ShutdownExecutor--> SimulatedExecutor --launch, kill-->
-//     launcher
-//           <--SubscribeExecutor, ExecutorUpdate--------                <--started, ended--
+//   agent --LaunchTasks, KillTask, ShutdownExecutor--> SimulatedExecutor --launch, kill--> launcher
+//         <--SubscribeExecutor, ExecutorUpdate--------                   <--started, ended--
 //
 // Its updates contain only the fields that the scenario's task rules specify, and the results of
 // checks. To exit, it asks the launcher to kill its own process.

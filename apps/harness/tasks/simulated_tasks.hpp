@@ -1,7 +1,7 @@
 // SimulatedTasks simulates the tasks and executors of external frameworks in a simulated cluster.
 // The scenario's task rules decide what they do, unless executors run as real processes.
 //
-//     agent --launch, kill--> SimulatedLauncher --task_is--> FrameworkObserver
+//     agent --launch, kill--> SimulatedLauncher --on_task_state--> FrameworkObserver
 //     agent --LaunchTasks, KillTask--> SimulatedExecutor --launch, kill--> SimulatedLauncher
 //     agent --Update--> SimulatedTransport --Update with a container--> network
 //

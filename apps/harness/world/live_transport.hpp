@@ -2,8 +2,8 @@
 // the simulated network. Sessions from outside the simulation go through a SessionRouter, without
 // latency or faults.
 //
-// Border also knows which frameworks are external: every framework that has not subscribed through
-// the simulated network.
+// LiveTransport also knows which frameworks are external: every framework that has not subscribed
+// through the simulated network.
 #pragma once
 
 #include <set>

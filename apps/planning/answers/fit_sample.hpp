@@ -21,7 +21,7 @@ struct FitLoss {
   // The number of new tasks that fit after the tasks of the lost domain have moved.
   std::uint64_t free_copies = 0;
   std::string limit;
-  bool counted = true;  // True if `room` was counted, and false if `room` is only an estimate.
+  bool counted = true;  // True if `free_copies` was counted, and false if it is an estimate.
   std::uint64_t moved = 0;
   // The number of unplaced tasks that can be placed once the lost agents are deleted from the
   // cluster.

@@ -20,7 +20,7 @@ constexpr std::array<std::string_view, 5> kShortageTexts{
 constexpr std::array<std::string_view, 3> kQuotaReasons{"max-offer", "quota-limit",
                                                         "quota-guarantee"};
 
-// Counts agents by their first obstacle. The description of each obstacle is built only once.
+// Counts agents by the first reason why a task does not fit. Each reason is described only once.
 class UnfitTally {
  public:
   UnfitTally(const Arrangement& cluster, std::uint32_t shape, std::vector<UnfitCount> known = {})

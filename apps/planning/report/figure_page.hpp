@@ -60,7 +60,7 @@ struct AgentPicture {
   std::string noun = "agent";
 };
 
-// The content of a page. The page shows `answer`, `doubts`, `assumptions`, the headlines, the
+// The content of a page. The page shows `answer`, `caveats`, `assumptions`, the headlines, the
 // charts and pictures, `notes` and the tables, in this order. If `facts` is not empty, `facts` and
 // `summary` follow the answer, and the assumptions move to the end.
 struct FigurePage {

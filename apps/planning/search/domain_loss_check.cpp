@@ -136,7 +136,7 @@ std::vector<ExposedTask> DomainLossCheck::exempt_unplaceable(Arrangement& cluste
   const auto is_gone = [&](std::uint32_t agent) { return cluster.is_gone(agent); };
   for (std::uint32_t domain = 0; domain < domains.size(); ++domain) {
     std::vector<std::uint32_t> tasks;
-    // For each Reach group, whether all its agents are gone after this loss.
+    // For each EligibleAgents group, whether all its agents are gone after this loss.
     std::map<std::uint32_t, bool> confined;
     for (const std::uint32_t task : fail_domain(cluster, domain)) {
       const std::uint32_t shape = cluster.shape_of(task);

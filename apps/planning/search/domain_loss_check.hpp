@@ -1,4 +1,5 @@
-// Survival checks whether tasks can be placed again after the loss of any one failure domain.
+// DomainLossCheck checks whether tasks can be placed again after the loss of any one failure
+// domain.
 //
 // The lost agents are treated as deleted from the cluster, so they do not count for `spread`. No
 // task is preempted.

@@ -1,5 +1,5 @@
-// Reach holds, for each shape of task, the set of agents that could run such a task if no other
-// tasks were in the way.
+// EligibleAgents holds, for each shape of task, the set of agents that could run such a task if no
+// other tasks were in the way.
 #pragma once
 
 #include <cstdint>

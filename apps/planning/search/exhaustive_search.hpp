@@ -1,4 +1,4 @@
-// ExhaustiveSearch is an exhaustive search for a placement of a few tasks. It tries every
+// ExhaustiveSearch searches for a placement of a few tasks. It tries every
 // assignment to agents, and also every order of the tasks if the order can matter.
 #pragma once
 

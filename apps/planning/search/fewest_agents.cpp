@@ -23,7 +23,7 @@ constexpr std::uint32_t kFewestEffortPercent = 2;
 constexpr Duration kWaitSlack = seconds(2);
 constexpr Duration kNeverEnds = days(36'500);
 
-// Returns a lower bound for the number of agents that the tasks of `state` need, if `unplaced_max`
+// Returns a lower bound for the number of agents that the tasks of `state` need, if `tolerated`
 // tasks may stay unplaced. Tasks that no agent can run are ignored.
 std::uint64_t bound_of_agents(const ClusterState& state, std::uint64_t tolerated,
                               std::uint32_t copies) {

@@ -53,8 +53,8 @@ PackingAttempt::PackingAttempt(const SearchInput& input, Selection chosen, std::
 void PackingAttempt::plan_headrooms() {
   const ClusterState& state = input_.cluster.state();
   const std::vector<EligibleAgents::Group>& groups = input_.reach.groups;
-  // For each Reach group, `drained` sums the needs of its tasks on agents that will be removed, and
-  // `exposed` sums the needs of its tasks that must survive a failure.
+  // For each EligibleAgents group, `drained` sums the needs of its tasks on agents that will be
+  // removed, and `exposed` sums the needs of its tasks that must survive a failure.
   std::vector<Headroom> drained(groups.size());
   std::vector<Headroom> exposed(groups.size());
   for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
@@ -69,7 +69,7 @@ void PackingAttempt::plan_headrooms() {
     if (agent != kNowhere && !chosen_[agent]) add_to(drained);
     if (!input_.survival.exempt[task]) add_to(exposed);
   }
-  // For each Reach group, the number of its agents that are chosen.
+  // For each EligibleAgents group, the number of its agents that are chosen.
   std::vector<std::size_t> sizes;
   // For each agent, the largest entry of `sizes` among its groups that have tasks.
   std::vector<std::size_t> widest(chosen_.size());

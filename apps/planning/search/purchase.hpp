@@ -55,8 +55,8 @@ struct Purchase {
   // The tasks that cannot be placed after the loss of some failure domain, even with many agents of
   // every class.
   std::vector<ExposedTask> exposed;
-  // The result of Survival::held_back(): the most tasks that spread rules keep waiting until lost
-  // agents are deleted.
+  // The result of DomainLossCheck::held_back(): the most tasks that spread rules keep waiting until
+  // lost agents are deleted.
   std::uint64_t held_back = 0;
   // The classes whose agents are too small for the tasks that run on every agent.
   std::set<std::uint32_t> too_small;

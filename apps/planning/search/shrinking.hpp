@@ -43,8 +43,8 @@ struct Shrinking {
   std::vector<KeptAgent> kept_agents;
   // The tasks that cannot be placed after the loss of some failure domain, even in today's cluster.
   std::vector<ExposedTask> exposed;
-  // The result of Survival::held_back(): the most tasks that spread rules keep waiting until lost
-  // agents are deleted.
+  // The result of DomainLossCheck::held_back(): the most tasks that spread rules keep waiting until
+  // lost agents are deleted.
   std::uint64_t held_back = 0;
   // The number of steps after which the loss of a failure domain was not tested.
   std::uint64_t unchecked_steps = 0;

@@ -250,8 +250,8 @@ class SupplyFinder {
   std::vector<Quantities> needs_;
   Quantities largest_;
   std::vector<Quantities> free_;  // For each agent, its free resources.
-  // For each failure domain that gets its own supplies, whether each Reach group has an agent in
-  // that domain.
+  // For each failure domain that gets its own supplies, whether each EligibleAgents group has an
+  // agent in that domain.
   std::map<std::uint32_t, std::vector<bool>> groups_in_domain_;
   std::vector<Supply> found_;
 };

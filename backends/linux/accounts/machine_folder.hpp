@@ -63,7 +63,7 @@ class MachineFolder {
   // Returns the content of the file `name` in this folder. An error message begins with the file's
   // path.
   [[nodiscard]] Result<std::string> read(const std::string& name) const;
-  // Replaces the file `name` atomically. Only the owner can read the file, unless `may_quote_value`
+  // Replaces the file `name` atomically. Only the owner can read the file, unless `is_public`
   // is true.
   [[nodiscard]] Result<void> write(const std::string& name, const std::string& text,
                                    bool is_public = false) const;

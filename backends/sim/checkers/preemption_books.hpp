@@ -70,7 +70,7 @@ class PreemptionBooks final : public Checker {
     std::set<ShapeKey> lowered;
   };
 
-  // `ledger` must see each event before this object does.
+  // `books` must see each event before this object does.
   PreemptionBooks(const LeaderBooks& books, PolicySpec policy)
       : ledger_(books), policy_(std::move(policy)) {}
 

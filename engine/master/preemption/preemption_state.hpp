@@ -34,8 +34,8 @@ struct Attempt {
     std::optional<Occupants::Entry> next;
     Bits seen;  // The agents that this pass has examined without finding enough resources.
     PreemptionWaitReason wait_reason = PreemptionWaitReason::NoLowerPriority;
-    Text name;  // The role or group to which `obstacle` refers, if any.
-    // The earliest time at which an obstacle expires on its own, without any event.
+    Text name;  // The role or group to which `wait_reason` refers, if any.
+    // The earliest time at which a wait reason expires on its own, without any event.
     Time wake = kTimeMax;
   };
   std::optional<Pass> pass;    // The pass that is in progress, if any.

@@ -37,7 +37,7 @@ struct OfferRecord {
   // How many copies of `shape` the offer contains, or 0 if the offer was not made for a demand.
   std::uint32_t copies = 0;
   Text shape;  // The name of the demand's shape. It is valid only if `copies` is not 0.
-  // The priority of the shape. It is valid only if `copies` is not 0 or `kept` is true.
+  // The priority of the shape. It is valid only if `copies` is not 0 or `for_replacement` is true.
   Priority priority = kNoPriority;
   // True if preemption freed these resources for the demand. It is valid only if `copies` is not 0.
   bool from_preemption = false;

@@ -15,7 +15,7 @@
 namespace meseta::api::fields {
 
 // Replaces each task that its older agent cannot run by an invalid task, whose payload names the
-// unsupported field. Tasks for agents for which `is_old_release` returns false are not parsed.
+// unsupported field. Tasks for agents for which `is_older` returns false are not parsed.
 void refuse_for_older_agents(const std::function<bool(AgentId)>& is_older,
                              std::vector<Operation>& operations);
 

@@ -32,7 +32,7 @@ namespace meseta::convert {
 [[nodiscard]] ForeignValue first_given(const ForeignValue& first, const ForeignValue& second);
 
 // NewerKeys sets the service keys that were added in Meseta 0.4.0. If the master is older
-// (`are_supported` is false), it leaves out each value with a note instead.
+// (`are_known` is false), it leaves out each value with a note instead.
 class NewerKeys {
  public:
   NewerKeys(ServiceDraft& service, bool are_known) : service_(service), are_supported_(are_known) {}

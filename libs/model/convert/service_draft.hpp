@@ -92,8 +92,8 @@ class ServiceDraft {
 
 class StackDraft {
  public:
-  // A condition that cancels an obstacle, like Conversion::Exemption. `obstacle` is the index of
-  // the obstacle in ForeignNotes::problems.
+  // A condition that cancels a problem, like Conversion::Exemption. `problem` is the index of
+  // the problem in ForeignNotes::problems.
   struct Exemption {
     std::size_t problem;
     std::string service;

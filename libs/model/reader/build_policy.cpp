@@ -130,7 +130,7 @@ void build_teams(const scenario::Policy& from, PolicySpec& spec, const Building&
     building.refuse(from, "teams", with_expected(valid.error().message, "valid limits"));
 }
 
-// Parses `text`, which has the format of a Mesos flag, into `spec`. The parser's errors mention
+// Parses `text`, which has the format of a Mesos flag, into `target`. The parser's errors mention
 // columns of the JSON text, which may not match the scenario file, so the column is removed from
 // the message.
 template <class Form>

@@ -55,7 +55,7 @@ class JobQueue {
     // filled in the order of their numbers.
     bool fullest_first = false;
     Duration slack;  // Estimated end times that differ by at most this much count as equal.
-    // The placement rules, or null. The queue may change the book during a call, but restores it
+    // The placement rules, or null. The queue may change the ledger during a call, but restores it
     // before the call returns.
     PlacementLedger* rules = nullptr;
     // If set, the queue reads the agents' free capacity from these blocks, and `rules` must be

@@ -3,11 +3,11 @@
 // It tracks each job from the queue to its end, and lets JobQueue decide which jobs start. Its
 // Terms select two helpers, which do the remaining work:
 //
-//     OfferCollector: when offers are held and used       JobStarter: how jobs start and end
-//       AllOffers      always holds all offers              SingleTasks    one launch per task
-//       OfferTurns     holds offers during its turns        AllottedJobs   one call per job
-//       SimulatedOfferTurns  always holds, decides in turns       OwnOffers      no calls
-//       JobDemand      holds offers for the next job
+//     OfferCollector: when offers are held and used           JobStarter: how jobs start and end
+//       AllOffers            always holds all offers            SingleTasks    one launch per task
+//       OfferTurns           holds offers during its turns      AllottedJobs   one call per job
+//       SimulatedOfferTurns  always holds, decides in turns     OwnOffers      no calls
+//       JobDemand            holds offers for the next job
 //
 // A job may overtake an earlier job only when all free resources have been offered, or at the end
 // of a turn.

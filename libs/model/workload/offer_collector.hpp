@@ -4,10 +4,10 @@
 // A job needs offers from many agents at the same time, but other frameworks cannot use resources
 // in held offers. So the implementation depends on what else runs in the cluster:
 //
-//     AllOffers       there is no other framework and no quota limit
-//     OfferTurns      there are other frameworks, or a quota limit
+//     AllOffers             there is no other framework and no quota limit
+//     OfferTurns            there are other frameworks, or a quota limit
 //     SimulatedOfferTurns   there is a quota limit, and the JobStarter is OwnOffers
-//     JobDemand       the jobs can preempt other tasks
+//     JobDemand             the jobs can preempt other tasks
 //
 // A collector starts jobs only through the runner's start_jobs() and start_only().
 #pragma once

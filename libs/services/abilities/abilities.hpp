@@ -75,7 +75,7 @@ struct Abilities {
   // The user that the agent runs as. The agent can always run tasks as this user.
   std::string user = {};
 
-  // Records whether the agent has the ability. If `is_present` is false, `lack_text` gives the
+  // Records whether the agent has the ability. If `is_present` is false, `lack` gives the
   // reason.
   void note(Ability ability, bool is_present, Lack lack);
 

@@ -63,7 +63,7 @@ struct NetworkPeer {
 struct NetworkUpdate {
   std::uint64_t revision = 0;
   // True if the update contains the whole table. The agent then removes all other entries, except
-  // for the entries of the namespaces in `kept`.
+  // for the entries of the namespaces in `kept_namespaces`.
   bool is_full_table = false;
   // True if `peers` is complete, so that the agent removes all other peers. It is false at first
   // with a new leader, which does not know the agents that are down but whose instances still run.

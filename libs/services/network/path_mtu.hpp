@@ -4,9 +4,9 @@
 // Some paths drop large packets without notifying the sender, so the router sends probes of
 // different sizes.
 //
-//   1. The width is lowered only after probes of its size got no answer in kMissesMax rounds in a
+//   1. The MTU is lowered only after probes of its size got no answer in kMissesMax rounds in a
 //      row.
-//   2. The width is raised as soon as a larger probe is answered.
+//   2. The MTU is raised as soon as a larger probe is answered.
 #pragma once
 
 #include <cstdint>

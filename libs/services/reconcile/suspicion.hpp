@@ -39,7 +39,7 @@ void note_failed_launch(Service& service, const Instance& instance, std::string 
 // failure was counted against the version, and true if the agent will simply be tried again later.
 bool note_failed_on_own_agent(Service& service, const Instance& instance, std::string why,
                               Time now);
-// Marks the volume of a failed instance as unused, and deletes it if `has_other_masters` says that
+// Marks the volume of a failed instance as unused, and deletes it if `has_choice` says that
 // another agent could take the volume. Call it only if nothing has run on the volume and the agent
 // has reported the failed launch, because a timeout does not prove that nothing ran. The caller
 // must call note_failed_launch() afterwards.

@@ -21,7 +21,7 @@ ComposeChoice single_file_choice(const Flags& flags) {
   return choice;
 }
 
-// `single_file` is the Compose file read without override files. Returns the namespace in which its
+// `alone` is the Compose file read without override files. Returns the namespace in which its
 // services may have been deployed that way, or an empty string if there is none.
 Result<std::string> space_of_earlier_reading(const Flags& flags, const services::Stack& alone) {
   for (const std::string& space : {alone.space, alone.earlier_space}) {

@@ -24,7 +24,7 @@ namespace meseta::cli {
 // if the login has no namespace, or if the flags name a state folder.
 [[nodiscard]] std::string namespace_of_login(const Flags& flags);
 // Returns a client for the namespace that the command works on, or nullopt if the command works on
-// a state folder. `file_namespace` is the namespace that the services file names, or empty.
+// a state folder. `of_file` is the namespace that the services file names, or empty.
 [[nodiscard]] Result<std::optional<NamespaceClient>> chosen_namespace(const Flags& flags,
                                                                       const std::string& of_file);
 // Returns true if the command line or the login selects a cluster, and nothing names a namespace or

@@ -23,8 +23,8 @@ namespace {
 
 constexpr std::chrono::seconds kLeftoverTimeout{10};
 
-// Marks are the signs by which the processes of a task are recognized. The environment alone is not
-// enough, because a program can clear or overwrite it.
+// TaskMarkers holds the signs by which the processes of a task are recognized. The environment
+// alone is not enough, because a program can clear or overwrite it.
 struct TaskMarkers {
   // The task's MESOS_SANDBOX variable with a zero byte on each side, as it appears in
   // /proc/PID/environ.

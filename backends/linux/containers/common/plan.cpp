@@ -30,7 +30,7 @@ auto lists_of(Plan& plan) {
                     &plan.local_volumes,   &plan.chowned_volumes,  &plan.image.health};
 }
 
-// Words reads the words of one line of a plan, one after the other.
+// WordReader reads the words of one line of a plan, one after the other.
 class WordReader {
  public:
   explicit WordReader(std::string_view line) : left_(line) {}

@@ -99,7 +99,7 @@ struct ContainerPlan {
   // prints `layers` and `image` in the text format of a plan. It runs as root, and its environment
   // contains only `pull_variables`.
   std::vector<std::string> pull_command;
-  // The environment of the `pull` command. The `fetch` command also gets the variables for proxies
+  // The environment of `pull_command`. The fetch command also gets the variables for proxies
   // and certificates from this list (see helper_variables.hpp).
   std::vector<std::string> pull_variables;
   // The path of the file that marks the pulled layers as in use. The file is removed with the
@@ -220,8 +220,8 @@ struct ContainerPlan {
   std::string shared_sandbox;
   // True if the task's program is started again in its container whenever it fails.
   bool restarts = false;
-  // If this field and `by_image` are true, the task's arguments replace the image's whole command,
-  // including its first word.
+  // If this field and `uses_image_program` are true, the task's arguments replace the image's whole
+  // command, including its first word.
   bool replaces_command = false;
   bool read_only_root = false;
   // The `oom_score_adj` of the task, from 0 to 1000. Without a value the task inherits the agent's

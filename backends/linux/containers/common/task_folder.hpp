@@ -32,10 +32,10 @@ class TaskFolder {
   // belong to the other agent, and this agent would otherwise kill them. If `work` was moved
   // instead of copied, the task folders stay.
   static void drop_copies(const std::string& work);
-  // Needs lists the sandboxes that may still be needed by the tasks that have a task folder. `own`
-  // and `shared` hold names instead of paths, because an earlier agent process may have used
-  // another path to the work folder. needed_sandboxes() returns an error if it cannot read all task
-  // folders.
+  // NeededSandboxes lists the sandboxes that may still be needed by the tasks that have a task
+  // folder. `own` and `shared` hold names instead of paths, because an earlier agent process may
+  // have used another path to the work folder. needed_sandboxes() returns an error if it cannot
+  // read all task folders.
   struct NeededSandboxes {
     std::set<std::string> own;
     std::set<std::string> shared;  // The names of the sandboxes of task group executors.

@@ -60,7 +60,7 @@ constexpr ContainerRequest kContainerRequests[]{
 // clang-format on
 
 // Returns an error if the container asks for a hard resource limit that is higher than the agent's
-// own. `plan.limits` must hold the container's limits in the same order as `spec.limits`.
+// own. `plan.limits` must hold the container's limits in the same order as `wants.limits`.
 Result<void> check_hard_limits(SpecRef wants, const ContainerPlan& plan) {
   for (std::size_t i = 0; i < wants.limits.size(); ++i) {
     rlimit own{};

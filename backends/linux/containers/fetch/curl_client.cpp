@@ -217,7 +217,8 @@ struct CurlClient::Transfer {
   std::int64_t sink_bytes = 0;  // The number of bytes that the sink holds.
   // The ETag of the body in the sink, or empty if the server sent no strong ETag.
   std::string etag;
-  // The largest value that `held` has had after a failed attempt. It is used to detect progress.
+  // The largest value that `sink_bytes` has had after a failed attempt. It is used to detect
+  // progress.
   std::int64_t sink_bytes_max = 0;
   int attempts = 0;
   int failures = 0;

@@ -193,7 +193,7 @@ void ContainerLauncher::start_container(const Key& key, Task& task, TaskLaunch::
   if (!task.parent.empty() && ready.containerizer->name() != "docker") {
     const auto held =
         agents_.at(key.agent).order.hold({key.framework, key.task}, task.folder.path());
-    // Report the failure later, because this function can also be called from leave().
+    // Report the failure later, because this function can also be called from remove_agent().
     if (!held) {
       return reactor_.after(
           {}, [this, key, container = task.container, why = held.error().message] {

@@ -42,7 +42,7 @@ class ExecutorSecrets final : public SecretResolver {
   void recover(const TaskFolder& folder);
 
  private:
-  // Past says what the executor has done so far. Its value is the first character of the file
+  // History says what the executor has done so far. Its value is the first character of the file
   // `role`, followed by a space and the role.
   enum class History : char { Neither = '-', SeveralRoles = 'r', Secrets = 's' };
 

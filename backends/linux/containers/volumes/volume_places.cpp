@@ -51,7 +51,7 @@ Result<void> check_place_paths(const PlannedVolume& place) {
       place.error("'" + place.inner_path + "': expected a path in the volume without .."));
 }
 
-// Adds to `volume_mounts` the paths at which `volumes` become visible through the mount `wanted`.
+// Adds to `places` the paths at which `volumes` become visible through the mount `wanted`.
 // Returns true if the source of `wanted` lies entirely within one of the volumes, so that the new
 // place replaces `wanted`.
 bool add_places_through(const WantedVolume& wanted, const VolumePlaces& volumes,

@@ -8,8 +8,8 @@
 //  3. The parts of all answers take at most `bytes_max`, and so do their compressed forms. Beyond
 //     that limit the oldest part is dropped, and readers that still need it are disconnected.
 //
-// This class does no authorization. The caller supplies a function (Fits) that says which readers
-// may join an answer.
+// This class does no authorization. The caller supplies a function (CanJoin) that says which
+// readers may join an answer.
 #pragma once
 
 #include <cstddef>

@@ -51,7 +51,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
     std::function<bool()> accepts_frame;
     // If the peer is a master, how long it may stay silent before the session is closed.
     Duration silence_max = FrameStream::kSilenceMax;
-    // `on_late` is called when a master is slow to answer a ping, and `lost` is called when the
+    // `on_late` is called when a master is slow to answer a ping, and `on_lost` is called when the
     // session is lost.
     std::function<void()> on_late = {};
     std::function<void()> on_lost = {};

@@ -73,7 +73,7 @@ class RemoteMaster final : public RemotePeer {
   [[nodiscard]] const std::string& process() const { return process_; }
 
   // Sets the callbacks for the private network. `listener` is called with each message from the
-  // master. The result of `log_error_once()` is sent to the master at the start of each session.
+  // master. The result of `report()` is sent to the master at the start of each session.
   void on_network(std::function<void(std::string_view)> listener,
                   std::function<std::string()> report);
   void send_network_report();

@@ -38,7 +38,7 @@ struct UsageBatch {
 class UsageFolder {
  public:
   struct Outcome {
-    // True if a new file is needed, so the next batch should set `present`.
+    // True if a new file is needed, so the next batch should set `snapshot`.
     bool wants_file = false;
     // The number of events that have been lost since this object was created.
     std::uint64_t lost = 0;

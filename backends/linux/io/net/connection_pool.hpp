@@ -47,7 +47,7 @@ class ConnectionPool {
   // A connection's entry in the list of idle connections.
   class IdleEntry {
    public:
-    // The pool calls `close` to close the connection. `close` must not destroy this Place.
+    // The pool calls `close` to close the connection. `close` must not destroy this IdleEntry.
     IdleEntry(ConnectionPool& pool, std::function<void()> close);
     ~IdleEntry() { set_busy(); }
     IdleEntry(const IdleEntry&) = delete;
@@ -59,7 +59,7 @@ class ConnectionPool {
     // connections.
     void set_useful() { useful_ = true; }
     // Protects the connection from being closed by the pool, until each pin() has been matched by
-    // a unpin().
+    // an unpin().
     void pin();
     void unpin();
     [[nodiscard]] bool is_pinned() const { return pins_ > 0; }
@@ -72,8 +72,8 @@ class ConnectionPool {
     std::function<void()> close_;
     std::list<IdleEntry*> self_{this};
     std::list<IdleEntry*>::iterator position_ = self_.begin();
-    // The list that currently holds this Place: `self_` while the connection is busy, and one of
-    // the pool's lists while it is idle.
+    // The list that currently holds this IdleEntry: `self_` while the connection is busy, and one
+    // of the pool's lists while it is idle.
     std::list<IdleEntry*>* list_ = &self_;
     bool useful_ = false;
     std::size_t pins_ = 0;

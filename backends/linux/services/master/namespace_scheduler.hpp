@@ -1,8 +1,7 @@
 // NamespaceScheduler runs all namespaces of one leader, in a thread that is separate from the
 // master's.
 //
-//     turns ... --> batch --> the master stores it, then acts on it --> confirm_batch() --> next
-//     batch
+//     turns ... --> batch --> the master stores and acts on it --> confirm_batch() --> next batch
 //
 // The policies keep running while a batch is being stored, so a slow store leads to larger batches,
 // not to more of them.

@@ -1,8 +1,8 @@
 // Thread messages are the values that the master's thread and the namespaces' thread send to each
 // other.
 //
-//     master   --ClusterNews, NamespaceOrder, SubscriptionEvent-->   namespaces
-//              <--------------NamespaceBatch----------------------
+//     master   --ClusterUpdate, NamespaceOrder, SubscriptionEvent-->   namespaces
+//              <---------------NamespaceBatch-----------------------
 //
 // No message shares a Ref or a Text with its sender, because their reference counts are not atomic.
 #pragma once

@@ -2,7 +2,7 @@
 // that the master is not blocked, but the result reflects a single instant: the call of finish().
 //
 //     copy_batch() ... copy_batch()     finish()       take() ... take()
-//     the engine runs in between      the snapshot
+//     the engine runs in between        the snapshot
 //
 // finish() reads the tasks that were launched or updated during the copy. MasterHistory records
 // which tasks were updated. The master must remain the leader in the same epoch until finish() has

@@ -1,10 +1,10 @@
-// Watch supervises a running Docker container until it has ended, and writes the container's output
-// to the task's files.
+// ContainerSupervisor supervises a running Docker container until it has ended, and writes the
+// container's output to the task's files.
 //
-// If the Docker engine restarts, Watch looks for the container again, because an engine can keep
-// containers running across a restart (`live-restore`). Watch also monitors the container's first
-// process directly. So the task can end and be killed even if the engine is down, hangs, or has
-// missed the container's exit.
+// If the Docker engine restarts, the supervisor looks for the container again, because an engine
+// can keep containers running across a restart (`live-restore`). The supervisor also monitors the
+// container's first process directly. So the task can end and be killed even if the engine is down,
+// hangs, or has missed the container's exit.
 //
 // The first process may not be visible, because it has just ended or is in another PID namespace.
 // In that case the engine must periodically confirm that the container is running.
@@ -73,7 +73,7 @@ class ContainerSupervisor {
   // engine is reachable.
   std::string lost_at_;
   Clock::time_point retry_at_;  // The time at which the container's state is requested again.
-  // The time at which Watch stops waiting for the engine to report the container's end.
+  // The time at which the supervisor stops waiting for the engine to report the container's end.
   Clock::time_point deadline_ = Clock::time_point::max();
   Streams streams_;
   int stop_signal_;

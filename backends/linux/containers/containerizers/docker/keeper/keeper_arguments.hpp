@@ -1,4 +1,4 @@
-// Orders reads the last arguments of meseta-docker, which are instructions of the form
+// KeeperArguments reads the last arguments of meseta-docker, which are instructions of the form
 // `NAME=VALUE`. See keeper_protocol.hpp.
 #pragma once
 

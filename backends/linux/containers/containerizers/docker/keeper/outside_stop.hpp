@@ -14,7 +14,7 @@ namespace meseta::docker {
 [[nodiscard]] std::string engine_time();
 
 // Returns true if the Docker engine may have stopped `container`, which has just exited. The result
-// is false only if the engine confirms that it has not. `engine_was_lost` is true if the exit was
+// is false only if the engine confirms that it has not. `engine_was_away` is true if the exit was
 // noticed only after the connection to the engine had broken.
 [[nodiscard]] bool may_have_been_stopped(DockerEngine engine, const std::string& container,
                                          bool engine_was_away);
