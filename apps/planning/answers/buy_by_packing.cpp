@@ -26,7 +26,7 @@ Answer add_future_tasks(const FutureTasks& future, ClusterState& state) {
            (state.tasks.size() > running ? " (today " + with_separators(running) + ")." : ".")});
   if (state.waiting > 0 && !future.waiting) {
     remarks.facts.back().text +=
-        " It does not include " + counted(state.waiting, "task") + " that found no place today.";
+        " It does not include " + counted(state.waiting, "task") + " that cannot be placed today.";
   }
   if (!files.workloads.empty()) {
     const AddedWorkloads added = add_workloads(state, files.workloads);
@@ -43,18 +43,19 @@ Answer add_future_tasks(const FutureTasks& future, ClusterState& state) {
   }
   if (!future.waiting) return remarks;
   if (unlisted > 0) {
-    remarks.losses.push_back({.what = "waiting tasks that are too many to place",
-                              .tasks = unlisted,
-                              .error_direction = ImportLoss::ErrorDirection::Optimistic});
+    remarks.losses.push_back(
+        {.what = "waiting tasks beyond the number that can be placed in a plan",
+         .tasks = unlisted,
+         .error_direction = ImportLoss::ErrorDirection::Optimistic});
   }
   state.tasks.insert(state.tasks.end(), state.pending.begin(), state.pending.end());
-  remarks.notes.push_back("The mix has room for " + counted(state.pending.size(), "waiting task") +
-                          ".");
+  remarks.notes.push_back("The planned cluster has capacity for " +
+                          counted(state.pending.size(), "waiting task") + ".");
   return remarks;
 }
 
 AgentPicture picture_of_purchase(const ClusterState& state, const Purchase& found) {
-  using enum AgentPicture::Fate;
+  using enum AgentPicture::Change;
   AgentPicture picture{.title = "How full the agents are, before and after"};
   for (std::size_t i = 0; i < found.agents.size(); ++i) {
     const Purchase::Agent& agent = found.agents[i];
@@ -111,7 +112,7 @@ Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
     if (task.agent != kNowhere && !rules.every_agent) keep(task.agent, rules.keeps_agent);
   }
   for (const auto& [mark, agents] : marks)
-    remarks.notes.push_back("The mark " + mark + " prevents the removal of " +
+    remarks.notes.push_back("The marker " + mark + " prevents the removal of " +
                             counted(agents, "agent") + ".");
   std::vector<std::uint32_t> leaving;
   for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
@@ -120,8 +121,8 @@ Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
   const std::vector<std::uint32_t> held = held_by_at_least(Arrangement(state), leaving);
   for (const std::uint32_t task : held) kept[state.tasks[task].agent] = true;
   if (!held.empty()) {
-    remarks.notes.push_back("The agents of " + counted(held.size(), "instance") +
-                            " stay, as a service with `instances: all` has `at_least`.");
+    remarks.notes.push_back("The agents that run " + counted(held.size(), "instance") +
+                            " are kept, because a service with `instances: all` sets `at_least`.");
   }
   return kept;
 }
@@ -200,7 +201,7 @@ void add_scheduler_to_purchase(const PackedPlan& input, const PackedPurchase& pa
   const LikelyPurchase& likely = *packed.likely;
   const ClusterState& state = input.state;
   describe_scheduler(state.scenario, likely.seeds, answer);
-  if (likely.found.mix) answer.certainty += " The mix holds with each seed.";
+  if (likely.found.mix) answer.certainty += " The tasks fit with every seed.";
   if (packed.best.price < likely.found.price)
     answer.certainty +=
         " The best packing found costs " + bought.cost_text(packed.best.price) + ".";
@@ -258,7 +259,7 @@ RenderedAnswer buy_by_packing(const Question& question, const Offers& offers, Pa
   if (likely) {
     add_scheduler_to_purchase(input, packed, bought, future.growth.per_million > 0, answer);
   } else if (found.mix) {
-    answer.certainty += " A scheduler can pack less tightly; --growth leaves room for that.";
+    answer.certainty += " A real scheduler may pack less tightly; use --growth to allow for that.";
   }
   answer.agents = picture_of_purchase(state, found);
   return render_answer(question, std::move(answer), [&](JsonWriter& json) {

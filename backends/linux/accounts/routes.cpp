@@ -26,7 +26,7 @@ constexpr std::size_t kCallBytes = 1U << 20U;
 constexpr std::size_t kFileBytes = 16U << 20U;
 constexpr std::size_t kLaunchBytes = 64U << 20U;
 
-using enum Need;
+using enum RequiredRight;
 constexpr Server kMaster = Server::Master;
 constexpr Server kAgent = Server::Agent;
 
