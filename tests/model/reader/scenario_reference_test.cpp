@@ -117,7 +117,7 @@ std::string form_name(scenario::Form form) {
   if (form == scenario::ODDS) return "probability";
   if (form == scenario::THOUSANDTHS) return "number";
   if (form == scenario::LONG_TEXT) return "long text";
-  if (form == scenario::JSON) return "flag of Mesos";
+  if (form == scenario::JSON) return "Mesos flag";
   return lower(scenario::Form_Name(form));
 }
 
