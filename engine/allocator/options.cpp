@@ -14,13 +14,15 @@ Result<std::vector<Quantities>> parse_smallest_offers(std::string_view text) {
     Result<Quantities> amounts = parse_quantities(text.substr(0, bar));
     if (!amounts) return refuse(std::move(amounts.error().message));
     if (amounts->empty()) {
-      return refuse("empty alternative; expected one such as `cpus:0.01|mem:32`");
+      return refuse("empty alternative; expected resource amounts such as `cpus:0.01|mem:32`");
     }
     alternatives.push_back(*std::move(amounts));
     if (bar == std::string_view::npos) break;
     text.remove_prefix(bar + 1);
     if (text.empty()) {
-      return refuse("no alternative after the last `|`; expected one such as `cpus:0.01|mem:32`");
+      return refuse(
+          "no alternative after the last `|`; expected resource amounts such as "
+          "`cpus:0.01|mem:32`");
     }
   }
   return alternatives;

@@ -80,7 +80,8 @@ Acls AclsReader::read(const JsonValue& json) {
   if (const JsonValue* older = json.find("shutdown_frameworks");
       older != nullptr && json.find("teardown_frameworks") != nullptr) {
     refuse_at(*older, "acls.shutdown_frameworks",
-              "not allowed with teardown_frameworks, its new name; expected one of them");
+              "this is the old name of teardown_frameworks, which is also set; expected only one "
+              "of the two");
   }
   return acls;
 }
@@ -114,7 +115,7 @@ Entity AclsReader::read_side(const JsonValue& acl, const std::string& field,
   const JsonValue* json = acl.find(side);
   if (json == nullptr) {
     refuse_at(acl, name,
-              "missing; expected {\"values\": [...]}, or {\"type\": ...} of ANY or NONE");
+              "missing; expected {\"values\": [...]}, or {\"type\": ...} with ANY or NONE");
     return entity;
   }
   if (!expect_object(*json, name, {"type", "values"})) return entity;

@@ -8,7 +8,8 @@ namespace {
 
 std::string describe(const JsonValue& value, const std::string& path, std::string_view expected) {
   std::string text = "column " + std::to_string(value.column) + ": " + path;
-  return text.append(": removed from Mesos and without effect; expected ").append(expected);
+  return text.append(": this field was removed from Mesos and has no effect; expected ")
+      .append(expected);
 }
 
 void find_in_list(const std::string& list, const JsonValue& acls, std::vector<std::string>& found) {

@@ -20,7 +20,7 @@ constexpr std::string_view kEndpoints[] = {
     "/volumes"};
 
 std::string too_many(std::size_t count, std::string_view what, std::size_t count_max) {
-  return std::to_string(count) + " " + std::string(what) + " are too many; at most " +
+  return "too many " + std::string(what) + " (" + std::to_string(count) + "); expected at most " +
          std::to_string(count_max);
 }
 
@@ -37,7 +37,7 @@ Result<void> validate_path(std::string_view path) {
 Result<void> validate_value(std::string_view value, ObjectKind kind, const AclLimits& limits) {
   if (value.empty()) return refuse("empty; expected a name");
   if (value.size() > limits.value_bytes_max) {
-    return refuse(std::to_string(value.size()) + " bytes are too long; at most " +
+    return refuse("too long (" + std::to_string(value.size()) + " bytes); expected at most " +
                   std::to_string(limits.value_bytes_max));
   }
   if (kind == ObjectKind::Path) return validate_path(value);
@@ -58,7 +58,7 @@ Result<void> validate_entity(const Entity& entity, ObjectKind kind, const AclLim
     return refuse(".values: not allowed with type ANY or NONE; expected type SOME or no values");
   }
   if (kind == ObjectKind::Whole) {
-    return refuse(": this action has no values; expected type ANY or NONE");
+    return refuse(": this action takes no values; expected type ANY or NONE");
   }
   if (entity.values.empty()) {
     return refuse(".values: empty; expected at least one, or type ANY or NONE");
@@ -89,7 +89,8 @@ Result<void> validate_acls(const Acls& acls, const AclLimits& limits) {
   std::size_t values = 0;
   for (const Acl& acl : acls.list) {
     const auto action = static_cast<std::size_t>(acl.action);
-    if (action >= kActions) return refuse("acls: unknown action; expected one such as run_tasks");
+    if (action >= kActions)
+      return refuse("acls: unknown action; expected an action such as run_tasks");
     const std::size_t index = counts[action]++;
     if (auto valid = validate_entity(acl.principals, ObjectKind::Principal, limits); !valid) {
       return refuse(acl_field(name_of(acl.action), index, "principals") + valid.error().message);
@@ -100,7 +101,8 @@ Result<void> validate_acls(const Acls& acls, const AclLimits& limits) {
     }
     values += acl.principals.values.size() + acl.objects.values.size();
     if (values > limits.values_max) {
-      return refuse("acls: too many values in all; at most " + std::to_string(limits.values_max));
+      return refuse("acls: too many values in total; expected at most " +
+                    std::to_string(limits.values_max));
     }
   }
   return {};

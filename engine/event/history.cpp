@@ -84,9 +84,9 @@ std::optional<std::string_view> HistoryReader::record() {
 
 Result<HistoryHead> HistoryReader::head() {
   if (!left_.starts_with(kMagic))
-    return refuse("not a history; expected a file that begins with MESETAH");
+    return refuse("not a history file; expected a file that begins with MESETAH");
   left_.remove_prefix(kMagic.size());
-  if (left_.size() < 4) return refuse("not a history; the file ends before the version");
+  if (left_.size() < 4) return refuse("not a history file; the file ends before the version");
   const std::uint32_t version = get_u32(left_);
   if (version < kOldestEncoding || version > kEncoding) {
     return refuse("unsupported history version " + std::to_string(version) + "; expected " +

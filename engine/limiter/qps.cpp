@@ -31,15 +31,16 @@ Result<Duration> parse_qps(std::string_view text) {
   };
   const bool negative = text.starts_with('-');
   auto decimal = read_decimal(negative ? text.substr(1) : text);
-  if (!decimal) return refuse_it("is not a number; expected one such as 100 or 0.5");
+  if (!decimal) return refuse_it("is not a number; expected a value such as 100 or 0.5");
   std::string& digits = decimal->digits;
   if (negative || digits.empty()) return refuse_it("must be more than 0");
   while (digits.back() == '0') digits.pop_back();
-  if (digits.size() > kDigitsMax) return refuse_it("is too long; at most 18 digits");
+  if (digits.size() > kDigitsMax) return refuse_it("is too long; expected at most 18 digits");
 
-  constexpr std::string_view kTooLarge = "is too large; at most 1000000000 calls per second";
+  constexpr std::string_view kTooLarge =
+      "is too large; expected at most 1000000000 calls per second";
   constexpr std::string_view kTooSmall =
-      "is too small; at least 0.000277777777777778, a call per hour";
+      "is too small; expected at least 0.000277777777777778 (one call per hour)";
   // These bounds keep all products below within 10^9 * 10^21, which fits into 128 bits.
   if (decimal->point > 10) return refuse_it(kTooLarge);
   if (decimal->point < -3) return refuse_it(kTooSmall);

@@ -20,7 +20,7 @@ std::optional<Handled> Replay::step() {
     }
     auto component = factory_.make(read->event.as<Boot>());
     if (!component) {
-      problem_ = place + "boots a component that the configuration does not have";
+      problem_ = place + "the event boots a component that is not in the configuration";
       return std::nullopt;
     }
     dispatcher_.place(target, *component);

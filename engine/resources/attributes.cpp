@@ -42,7 +42,7 @@ Result<Attribute> read_attribute_value(TextCursor& cursor, Attribute attribute) 
   }
   if (text.empty()) {
     return TextCursor::refuse_at(column, "attribute " + quote_input(attribute.name.view()) +
-                                             " has no value; expected one as in rack:abc");
+                                             " has no value; expected NAME:VALUE, as in rack:abc");
   }
   attribute.kind = AttributeKind::Text;
   attribute.text = Text(text);
@@ -53,7 +53,8 @@ Result<Attribute> read_attribute(TextCursor& cursor) {
   const std::size_t column = cursor.column();
   const std::string_view name = cursor.take_until(":;");
   if (name.empty()) {
-    return TextCursor::refuse_at(column, "an attribute has no name; expected one as in rack:abc");
+    return TextCursor::refuse_at(column,
+                                 "an attribute has no name; expected NAME:VALUE, as in rack:abc");
   }
   if (!cursor.take(':')) {
     return cursor.refuse_here("no ':' after " + quote_input(name) +
@@ -81,8 +82,8 @@ const Attribute* Attributes::find(std::string_view name) const {
 
 Result<Attributes> parse_attributes(std::string_view text) {
   if (text.size() > Attributes::kSizeMax) {
-    return TextCursor::refuse_at(1, "attributes of " + std::to_string(text.size()) +
-                                        " bytes are too long; at most " +
+    return TextCursor::refuse_at(1, "the attribute list is too long (" +
+                                        std::to_string(text.size()) + " bytes); at most " +
                                         std::to_string(Attributes::kSizeMax));
   }
   const std::string lines = lines_as_entries(text);

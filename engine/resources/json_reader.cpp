@@ -304,7 +304,7 @@ Disk ResourceReader::read_disk(const JsonValue& json) {
     disk.persistence_id = text_field(*persistence, "id");
     disk.persistence_principal = text_field(*persistence, "principal");
     if (disk.persistence_id.empty()) {
-      refuse_at(*persistence, "persistence has no id; expected one such as data-1");
+      refuse_at(*persistence, "persistence has no id; expected an id such as data-1");
     }
   }
   if (const JsonValue* volume = json.find("volume")) {
@@ -340,7 +340,7 @@ void ResourceReader::read_source(const JsonValue& json, Disk& disk) {
     if (place == nullptr) continue;
     if (disk.source != owner) {
       refuse_at(*place, "disk of type " + type.str() + " has the field " + quote_input(key) +
-                            "; expected only fields of its type");
+                            "; expected only the fields for that disk type");
       return;
     }
     if (expect_object(*place, key, {"root"})) disk.root = text_field(*place, "root");

@@ -51,7 +51,7 @@ class Reader {
   Result<JsonValue> read_all() {
     if (size_ > kJsonSizeMax) {
       return fail(JsonFault::Kind::Limit, 1,
-                  "JSON of " + std::to_string(size_) + " bytes is too long; at most " +
+                  "the JSON text is too long (" + std::to_string(size_) + " bytes); at most " +
                       std::to_string(kJsonSizeMax));
     }
     auto value = read(1);
@@ -140,8 +140,9 @@ class Reader {
       auto key = read_string();
       TRY(key);
       if (!keys.insert(*key).second) {
-        return fail(JsonFault::Kind::RepeatedField, column,
-                    "field " + quote_input(*key) + " is listed twice; expected it once");
+        return fail(
+            JsonFault::Kind::RepeatedField, column,
+            "field " + quote_input(*key) + " is listed twice; expected each field only once");
       }
       if (!cursor_.take(':')) return fail_here("expected ':' after a field's name");
       auto field = read(depth + 1);
@@ -173,7 +174,7 @@ class Reader {
     if (!cursor_.take('"')) return fail_here("expected a string in double quotes");
     std::string text;
     for (;;) {
-      if (cursor_.at_end()) return fail_here("string has no end; expected '\"'");
+      if (cursor_.at_end()) return fail_here("unterminated string; expected '\"'");
       const char c = cursor_.peek();
       if (static_cast<unsigned char>(c) < 0x20) {
         return fail_here("unescaped control character in a string; expected an escape such as \\n");
@@ -219,7 +220,8 @@ class Reader {
 
   // Reads the `uXXXX` of a Unicode escape, after the backslash, and returns the UTF-16 code unit.
   Result<std::uint16_t> read_code_unit() {
-    if (cursor_.peek() != 'u') return fail_here("unknown escape; expected one such as \\n");
+    if (cursor_.peek() != 'u')
+      return fail_here("unknown escape sequence; expected an escape such as \\n");
     cursor_.step();
     std::uint16_t unit = 0;
     for (int i = 0; i < 4; ++i) {

@@ -159,8 +159,8 @@ std::string to_string(const Quantities& quantities) {
 Result<Quantities> parse_quantities(std::string_view text) {
   TextCursor cursor(text);
   if (text.size() > kQuantitiesTextMax) {
-    return cursor.refuse_here("quantities of " + std::to_string(text.size()) +
-                              " bytes are too long; at most " + std::to_string(kQuantitiesTextMax));
+    return cursor.refuse_here("the list of quantities is too long (" + std::to_string(text.size()) +
+                              " bytes); at most " + std::to_string(kQuantitiesTextMax));
   }
   Quantities quantities;
   do {
@@ -176,7 +176,7 @@ Result<Quantities> parse_quantities(std::string_view text) {
     if (!quantity) return at_column(number_column, quantity.error());
     if (quantities.get(*name) > Quantity{}) {
       return TextCursor::refuse_at(
-          column, quote_input(name->view()) + " is listed twice; expected it once");
+          column, quote_input(name->view()) + " is listed twice; expected each resource only once");
     }
     quantities.set(*name, *quantity);
   } while (cursor.take(';'));

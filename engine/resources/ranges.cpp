@@ -156,7 +156,7 @@ Result<Ranges> read_ranges(TextCursor& cursor) {
       return TextCursor::refuse_at(
           column,
           quote_input(two ? std::string(first) + "-" + std::string(last) : std::string(first)) +
-              " is not a range; expected one such as 31000-32000");
+              " is not a valid range; expected a range such as 31000-32000");
     }
     if (*begin > *end) {
       return TextCursor::refuse_at(column, "range " + std::string(first) + "-" + std::string(last) +

@@ -132,8 +132,8 @@ Result<Resources> parse_resources(std::string_view text, std::string_view defaul
   given.skip_blanks();
   if (given.peek() == '[') return parse_resources_json(text, default_role);
   if (text.size() > kResourcesTextMax) {
-    return given.refuse_here("resources of " + std::to_string(text.size()) +
-                             " bytes are too long; at most " + std::to_string(kResourcesTextMax));
+    return given.refuse_here("the resource list is too long (" + std::to_string(text.size()) +
+                             " bytes); at most " + std::to_string(kResourcesTextMax));
   }
   const std::string lines = lines_as_entries(text);
   TextCursor cursor(lines);

@@ -88,22 +88,22 @@ TEST(AclsJson, WhatHasAnotherTypeIsRefused) {
 TEST(AclsJson, AnAclHasTwoSides) {
   EXPECT_EQ(of_acl(R"({"users":{"type":"ANY"}})"),
             "column 15: acls.run_tasks[0].principals: missing; expected {\"values\": [...]}, or "
-            "{\"type\": ...} of ANY or NONE");
+            "{\"type\": ...} with ANY or NONE");
   EXPECT_EQ(of_acl(R"({"principals":{"type":"ANY"}})"),
             "column 15: acls.run_tasks[0].users: missing; expected {\"values\": [...]}, or "
-            "{\"type\": ...} of ANY or NONE");
+            "{\"type\": ...} with ANY or NONE");
 }
 
 TEST(AclsJson, AnAclIsNamedByItsPlaceAmongThoseOfItsAction) {
   EXPECT_EQ(of_acl(R"({"principals":{"type":"ANY"},"users":{"type":"ANY"}},{})"),
             "column 68: acls.run_tasks[1].principals: missing; expected {\"values\": [...]}, or "
-            "{\"type\": ...} of ANY or NONE");
+            "{\"type\": ...} with ANY or NONE");
 }
 
 TEST(AclsJson, TeardownIsWrittenByOneOfItsNamesAndNotByBoth) {
   EXPECT_EQ(refusal(parse_acls_json(R"({"shutdown_frameworks": [], "teardown_frameworks": []})")),
-            "column 25: acls.shutdown_frameworks: not allowed with "
-            "teardown_frameworks, its new name; expected one of them");
+            "column 25: acls.shutdown_frameworks: this is the old name of teardown_frameworks, "
+            "which is also set; expected only one of the two");
 }
 
 TEST(AclsJson, OfSeveralProblemsTheFirstIsTold) {

@@ -15,15 +15,13 @@ TEST(OldAclFields, AreFoundAndHaveNoEffect) {
  "remove_quotas": [],
  "create_volumes": [{"principals": {"type": "ANY"}, "roles": {"type": "ANY"},
                      "volume_types": {"type": "ANY"}}]})";
-  EXPECT_THAT(
-      old_acl_fields(kJson),
-      ::testing::ElementsAre(
-          "column 17: acls.get_weights: removed from Mesos and without effect; expected view_roles",
-          "column 65: acls.remove_quotas: removed from Mesos and without effect; expected "
-          "update_quotas",
-          "column 184: acls.create_volumes[0].volume_types: removed from Mesos and without effect; "
-          "expected "
-          "roles"));
+  EXPECT_THAT(old_acl_fields(kJson),
+              ::testing::ElementsAre("column 17: acls.get_weights: this field was removed from "
+                                     "Mesos and has no effect; expected view_roles",
+                                     "column 65: acls.remove_quotas: this field was removed from "
+                                     "Mesos and has no effect; expected update_quotas",
+                                     "column 184: acls.create_volumes[0].volume_types: this field "
+                                     "was removed from Mesos and has no effect; expected roles"));
   const auto read = parse_acls_json(kJson);
   ASSERT_EQ(refusal(read), "");
   EXPECT_EQ(*read, acls({{Action::CreateVolumes, any(), any()}}));

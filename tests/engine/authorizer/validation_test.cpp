@@ -48,7 +48,7 @@ TEST(AclValidation, TheIndexIsThatAmongTheAclsOfTheAction) {
                               {Action::RunTasks, any(), some({""})}})),
             "acls.run_tasks[1].users.values[0]: empty; expected a name");
   EXPECT_EQ(why_refused(acls({{static_cast<Action>(kActions), any(), any()}})),
-            "acls: unknown action; expected one such as run_tasks");
+            "acls: unknown action; expected an action such as run_tasks");
 }
 
 // The actions with the same validation in Mesos.
@@ -81,7 +81,7 @@ TEST(AclValidation, SomeObjectsAreAllOrNothing) {
     EXPECT_EQ(why_refused(acls({{action, some({"foo"}), any()}, {action, any(), none()}})), "");
     EXPECT_EQ(why_refused(acls({{action, any(), some({"a"})}})),
               "acls." + std::string(name_of(action)) + "[0]." + std::string(object_field(action)) +
-                  ": this action has no values; expected type ANY or NONE");
+                  ": this action takes no values; expected type ANY or NONE");
   }
   std::size_t count = 0;
   for (std::size_t i = 0; i < kActions; ++i) {
@@ -119,27 +119,27 @@ TEST(AclValidation, RolesAreValidWithAndWithoutAPattern) {
 TEST(AclBounds, ValueBytes) {
   EXPECT_EQ(refusal_of_users(some({std::string(1024, 'a')})), "");
   EXPECT_EQ(refusal_of_users(some({std::string(1025, 'a')})),
-            "acls.run_tasks[0].users.values[0]: 1025 bytes are too long; at most 1024");
+            "acls.run_tasks[0].users.values[0]: too long (1025 bytes); expected at most 1024");
 }
 
 TEST(AclBounds, ValuesOfAnEntity) {
   EXPECT_EQ(refusal_of_users(of_size(4096)), "");
   EXPECT_EQ(refusal_of_users(of_size(4097)),
-            "acls.run_tasks[0].users.values: 4097 values are too many; at most 4096");
+            "acls.run_tasks[0].users.values: too many values (4097); expected at most 4096");
 }
 
 TEST(AclBounds, ValuesInAll) {
   Acls most = acls(std::vector<Acl>(8, {Action::RunTasks, of_size(4096), of_size(4096)}));
   EXPECT_EQ(why_refused(most), "");
   most.list.push_back({Action::ViewRoles, any(), some({"eng"})});
-  EXPECT_EQ(why_refused(most), "acls: too many values in all; at most 65536");
+  EXPECT_EQ(why_refused(most), "acls: too many values in total; expected at most 65536");
 }
 
 TEST(AclBounds, Acls) {
   Acls most = acls(std::vector<Acl>(16'384, {Action::RunTasks, any(), any()}));
   EXPECT_EQ(why_refused(most), "");
   most.list.push_back({Action::ViewRoles, any(), any()});
-  EXPECT_EQ(why_refused(most), "acls: 16385 ACLs are too many; at most 16384");
+  EXPECT_EQ(why_refused(most), "acls: too many ACLs (16385); expected at most 16384");
 }
 
 }  // namespace

@@ -111,7 +111,7 @@ TEST(History, KeepsAllThatAFrameworkSaysOfItself) {
 
 TEST(History, RefusesWhatIsNone) {
   EXPECT_EQ(HistoryReader("name: quickstart\n").head().error().message,
-            "not a history; expected a file that begins with MESETAH");
+            "not a history file; expected a file that begins with MESETAH");
   std::string newer = "MESETAH\n";
   newer += std::string("\xff\0\0\0", 4);
   EXPECT_EQ(HistoryReader(newer).head().error().message,

@@ -37,15 +37,17 @@ TEST(Qps, IsTheSameHoweverItIsWritten) {
 TEST(Qps, IsOneAnHourToOneANanosecond) {
   EXPECT_EQ(ns("1000000000"), 1);
   EXPECT_EQ(why_refused("1000000000.1"),
-            "'1000000000.1' is too large; at most 1000000000 calls per second");
-  EXPECT_EQ(why_refused("1e10"), "'1e10' is too large; at most 1000000000 calls per second");
+            "'1000000000.1' is too large; expected at most 1000000000 calls per second");
+  EXPECT_EQ(why_refused("1e10"),
+            "'1e10' is too large; expected at most 1000000000 calls per second");
   EXPECT_EQ(why_refused("1e999999"),
-            "'1e999999' is too large; at most 1000000000 calls per second");
+            "'1e999999' is too large; expected at most 1000000000 calls per second");
   EXPECT_EQ(ns("0.000277777777777778"), 3'600'000'000'000);
   EXPECT_EQ(why_refused("0.000277777777777777"),
-            "'0.000277777777777777' is too small; at least 0.000277777777777778, a call per hour");
+            "'0.000277777777777777' is too small; expected at least 0.000277777777777778 (one call "
+            "per hour)");
   EXPECT_EQ(why_refused("1e-999999"),
-            "'1e-999999' is too small; at least 0.000277777777777778, a call per hour");
+            "'1e-999999' is too small; expected at least 0.000277777777777778 (one call per hour)");
 }
 
 TEST(Qps, IsMoreThanZero) {
@@ -58,13 +60,13 @@ TEST(Qps, HasAtMost18DigitsThatCount) {
   EXPECT_EQ(ns("1.00000000000000001"), 1'000'000'000);  // 18; rounded up from just below.
   EXPECT_EQ(ns("0.999999999999999999"), 1'000'000'001);
   EXPECT_EQ(why_refused("1.000000000000000001"),
-            "'1.000000000000000001' is too long; at most 18 digits");
+            "'1.000000000000000001' is too long; expected at most 18 digits");
 }
 
 TEST(Qps, IsANumber) {
   for (const char* text : {"", "-", "fast", "1/s", "1e", "1.2.3", "0x10", " 1", "+1"}) {
     EXPECT_EQ(why_refused(text),
-              "'" + std::string(text) + "' is not a number; expected one such as 100 or 0.5");
+              "'" + std::string(text) + "' is not a number; expected a value such as 100 or 0.5");
   }
 }
 

@@ -39,16 +39,16 @@ TEST(Attributes, CanHaveALineEach) {
   ASSERT_EQ(refusal(attributes), "");
   EXPECT_EQ(to_string(*attributes), "rack:a1;zone:b;levels:[1-2, 4-4];disks:{a, b}");
   EXPECT_EQ(refusal(parse_attributes("rack:\nzone:b")),
-            "column 6: attribute 'rack' has no value; expected one as in rack:abc");
+            "column 6: attribute 'rack' has no value; expected NAME:VALUE, as in rack:abc");
 }
 
 TEST(Attributes, ErrorsNameTheColumn) {
   EXPECT_EQ(refusal(parse_attributes("rack:a;level")),
             "column 13: no ':' after 'level'; expected an attribute such as rack:abc");
   EXPECT_EQ(refusal(parse_attributes("rack: ")),
-            "column 7: attribute 'rack' has no value; expected one as in rack:abc");
+            "column 7: attribute 'rack' has no value; expected NAME:VALUE, as in rack:abc");
   EXPECT_EQ(refusal(parse_attributes(":a")),
-            "column 1: an attribute has no name; expected one as in rack:abc");
+            "column 1: an attribute has no name; expected NAME:VALUE, as in rack:abc");
   EXPECT_EQ(refusal(parse_attributes("cpus:[1-4]x")),
             "column 11: unexpected text after the value; expected ';' or the end");
   EXPECT_EQ(refusal(parse_attributes("cpus:[4-1]")),
@@ -64,7 +64,7 @@ TEST(Attributes, AreBounded) {
   EXPECT_TRUE(parse_attributes("a:" + std::string(Attributes::kSizeMax - 2, 'x')));
   EXPECT_TRUE(parse_attributes(std::string(Attributes::kSizeMax - 2, 'x') + ":b"));
   EXPECT_EQ(refusal(parse_attributes(std::string(Attributes::kSizeMax + 1, ' '))),
-            "column 1: attributes of 65537 bytes are too long; at most 65536");
+            "column 1: the attribute list is too long (65537 bytes); at most 65536");
 }
 
 }  // namespace

@@ -116,17 +116,17 @@ TEST(JsonForm, RefusesVolumesThatAreNone) {
     return refusal(parse_resources_json(
         R"([{"name":"disk","type":"SCALAR","scalar":{"value":1},"disk":{)" + fields + "}}]"));
   };
-  EXPECT_TRUE(
-      disk(R"("persistence":{})").ends_with("persistence has no id; expected one such as data-1"));
+  EXPECT_TRUE(disk(R"("persistence":{})")
+                  .ends_with("persistence has no id; expected an id such as data-1"));
   EXPECT_TRUE(disk(R"("persistence":{"id":"v"},"volume":{"mode":"RO","container_path":"d"})")
                   .ends_with("expected RW"));
   EXPECT_TRUE(disk(R"("persistence":{"id":"v"},"volume":{"mode":"RW","container_path":"d"})")
                   .ends_with("persistent volume is not reserved; expected a reservation"));
   EXPECT_TRUE(disk(R"("volume":{"mode":"RW","host_path":"d"})").find("host_path") !=
               std::string::npos);
-  EXPECT_TRUE(
-      disk(R"("source":{"type":"BLOCK","mount":{"root":"d"}})")
-          .ends_with("disk of type BLOCK has the field 'mount'; expected only fields of its type"));
+  EXPECT_TRUE(disk(R"("source":{"type":"BLOCK","mount":{"root":"d"}})")
+                  .ends_with("disk of type BLOCK has the field 'mount'; expected only the fields "
+                             "for that disk type"));
   EXPECT_TRUE(disk(R"("source":{"type":"TAPE"})")
                   .ends_with("unknown disk type 'TAPE'; expected PATH, MOUNT, BLOCK or RAW"));
 }

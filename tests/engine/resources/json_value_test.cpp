@@ -32,7 +32,8 @@ TEST(JsonValue, StringsHaveEscapes) {
     EXPECT_TRUE(text(half).ends_with("unpaired surrogate in a string; expected two \\u escapes"))
         << half;
   }
-  EXPECT_EQ(text(R"("\x")"), "refused: column 3: unknown escape; expected one such as \\n");
+  EXPECT_EQ(text(R"("\x")"),
+            "refused: column 3: unknown escape sequence; expected an escape such as \\n");
   EXPECT_EQ(text(R"("\u12g4")"), "refused: column 6: expected four hexadecimal digits after \\u");
 }
 
@@ -51,10 +52,10 @@ TEST(JsonValue, ErrorsNameTheColumn) {
   EXPECT_EQ(text("[1"), "refused: column 3: expected ',' or ']' after an item");
   EXPECT_EQ(text(R"({"a" 1})"), "refused: column 6: expected ':' after a field's name");
   EXPECT_EQ(text(R"({"a":1,"a":2})"),
-            "refused: column 8: field 'a' is listed twice; expected it once");
+            "refused: column 8: field 'a' is listed twice; expected each field only once");
   EXPECT_EQ(text(R"({"a":1)"), "refused: column 7: expected ',' or '}' after a field");
   EXPECT_EQ(text("{a:1}"), "refused: column 2: expected a string in double quotes");
-  EXPECT_EQ(text("\"a"), "refused: column 3: string has no end; expected '\"'");
+  EXPECT_EQ(text("\"a"), "refused: column 3: unterminated string; expected '\"'");
   EXPECT_EQ(
       text("\"a\nb\""),
       "refused: column 3: unescaped control character in a string; expected an escape such as \\n");
@@ -77,7 +78,7 @@ TEST(JsonValue, IsBoundedInDepthAndSize) {
             "refused: column 17: JSON is nested too deeply; at most 16 levels");
   EXPECT_TRUE(parse_json("1" + std::string(kJsonSizeMax - 1, ' ')));
   EXPECT_EQ(text("1" + std::string(kJsonSizeMax, ' ')),
-            "refused: column 1: JSON of 1048577 bytes is too long; at most 1048576");
+            "refused: column 1: the JSON text is too long (1048577 bytes); at most 1048576");
 }
 
 RC_GTEST_PROP(JsonValueProperty, AQuotedStringIsReadBack, (const std::string& bytes)) {

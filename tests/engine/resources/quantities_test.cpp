@@ -54,12 +54,12 @@ TEST(Quantities, ErrorsNameTheColumn) {
   EXPECT_EQ(refusal(parse_quantities("cpus:4;mem:x")),
             "column 12: 'x' is not a number; expected a number such as 4 or 0.125");
   EXPECT_EQ(refusal(parse_quantities("cpus:4;cpus:1")),
-            "column 8: 'cpus' is listed twice; expected it once");
+            "column 8: 'cpus' is listed twice; expected each resource only once");
   EXPECT_EQ(refusal(parse_quantities("a b:4")),
             "column 1: resource name 'a b' contains ' '; expected no blanks and none of :;,(){}[]");
   EXPECT_TRUE(parse_quantities(std::string(kQuantitiesTextMax, ' ')));
   EXPECT_EQ(refusal(parse_quantities(std::string(kQuantitiesTextMax + 1, ' '))),
-            "column 1: quantities of 65537 bytes are too long; at most 65536");
+            "column 1: the list of quantities is too long (65537 bytes); at most 65536");
 }
 
 // The model: a map.

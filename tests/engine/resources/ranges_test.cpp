@@ -61,16 +61,17 @@ TEST(Ranges, AreBoundedInNumber) {
 
 TEST(Ranges, ErrorsNameTheColumn) {
   EXPECT_EQ(refusal(parse_ranges("[1-2, x-3]")),
-            "column 7: 'x-3' is not a range; expected one such as 31000-32000");
+            "column 7: 'x-3' is not a valid range; expected a range such as 31000-32000");
   EXPECT_EQ(refusal(parse_ranges("[5-4]")),
             "column 2: range 5-4 begins after its end; expected the smaller number first");
   EXPECT_EQ(refusal(parse_ranges("[1-2")), "column 5: expected ',' or ']' after a range");
   EXPECT_EQ(refusal(parse_ranges("1-2")), "column 1: expected ranges such as [31000-32000, 8080]");
   EXPECT_EQ(refusal(parse_ranges("[1-2] 3")), "column 7: unexpected text after the value");
   EXPECT_EQ(refusal(parse_ranges("[18446744073709551616]")),
-            "column 2: '18446744073709551616' is not a range; expected one such as 31000-32000");
+            "column 2: '18446744073709551616' is not a valid range; expected a range such as "
+            "31000-32000");
   EXPECT_EQ(refusal(parse_ranges("[1-]")),
-            "column 2: '1-' is not a range; expected one such as 31000-32000");
+            "column 2: '1-' is not a valid range; expected a range such as 31000-32000");
 }
 
 // The model: the numbers one by one.

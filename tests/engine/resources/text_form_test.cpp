@@ -74,7 +74,7 @@ TEST(TextForm, ErrorsNameTheColumnAndTheExpectedForm) {
 TEST(TextForm, IsBoundedInSize) {
   EXPECT_TRUE(parse_resources(std::string(kResourcesTextMax, ' ')));
   EXPECT_EQ(refusal(parse_resources(std::string(kResourcesTextMax + 1, ';'))),
-            "column 1: resources of 1048577 bytes are too long; at most 1048576");
+            "column 1: the resource list is too long (1048577 bytes); at most 1048576");
 }
 
 TEST(TextForm, PrintsWhatItCannotReadAsMesosDoes) {
