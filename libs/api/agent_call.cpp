@@ -80,8 +80,8 @@ Result<AgentCall> launch_call(AgentCallType type, const Part& part) {
   if (linux_info.has_share_cgroups() && !linux_info.share_cgroups() &&
       (type == AgentCallType::LaunchSession || call->container.size() > 2)) {
     return refuse(
-        "container.linux_info.share_cgroups: false in a session or in a container that is nested "
-        "twice; expected true");
+        "container.linux_info.share_cgroups: cannot be false in a session, or in a container that "
+        "is nested two or more levels deep; expected true");
   }
   if (const auto met = check_nested(task); !met) call->unsupported_reason = met.error().message;
   return call;

@@ -229,7 +229,7 @@ Result<DescribedTask> read_task(std::string_view json, const ClientTask& default
   mesos::v1::TaskInfo task;
   TRY(from_partial_json(json, task));
   if (task.has_command() && task.has_executor()) {
-    return refuse("the task has both a command and an executor: expected one of them");
+    return refuse("the task has both a command and an executor: expected only one of them");
   }
   if (!task.has_command() && !task.has_executor()) {
     return refuse("the task has neither a command nor an executor: expected one of them");

@@ -142,7 +142,7 @@ void read_docker(const mesos::v1::ContainerInfo& from, Container& to) {
     to.appc = false;
     settings.force_pull = docker.force_pull_image();
   } else if (!docker.image().empty() && docker.image() != to.image) {
-    to.problem = "container.docker.image: differs from container.mesos.image; give one of them";
+    to.problem = "container.docker.image: differs from container.mesos.image; set only one of them";
   }
   settings.privileged = docker.privileged();
   settings.network = Docker::Network_Name(docker.network());
@@ -287,7 +287,8 @@ Result<std::uint64_t> parse_capabilities(std::string_view json) {
   const bool known = texts == info.capabilities_size() + 1 &&
                      json.find(R"("capabilities")") != std::string_view::npos;
   if (known) return bits_of(info);
-  return refuse(R"(expected known names without CAP_, as in {"capabilities": ["NET_RAW"]})");
+  return refuse(
+      R"(expected known capability names without the CAP_ prefix, as in {"capabilities": ["NET_RAW"]})");
 }
 
 WindowSize window_of(const mesos::v1::TTYInfo& terminal) {

@@ -34,7 +34,8 @@ void resolve_parent_volumes(const std::vector<Container::Volume>& of_executor, C
     if (length < path.size()) {
       if (reached.from != From::Host && reached.from != From::Parent) {
         task.problem = "container.volumes.source.sandbox_path: '" + volume.path +
-                       "': expected the executor's whole volume, '" + inner->target + "'";
+                       "': expected the path of the executor's whole volume, '" + inner->target +
+                       "'";
       }
       reached.path += path.substr(length - 1, path.size() - length);
     }

@@ -37,7 +37,7 @@ Result<void> check_limits(const mesos::v1::TaskInfo& task, const Resources& requ
     if (name != "cpus" && name != "mem") return refuse("limits: expected only cpus and mem");
     const std::int64_t least = requested_milli(requested, name);
     if (std::round(limit.value() * 1'000) >= static_cast<double>(least)) continue;
-    return refuse("limits." + name + ": expected at least what the task requests, " +
+    return refuse("limits." + name + ": expected at least the amount that the task requests, " +
                   to_string(Quantity{least}));
   }
   return {};

@@ -131,7 +131,8 @@ Result<void> check_secrets(const wire::CommandInfo& command) {
   for (const auto& [name, secret] : command_from(command).secrets) {
     const std::string field = "command.environment: variable " + quote_input(name) + ": ";
     if (secret.kind != Secret::Kind::Value && secret.kind != Secret::Kind::Reference) {
-      return refuse(field + "secret: expected either one value or a reference, as its type says");
+      return refuse(field +
+                    "secret: expected either a value or a reference, matching the secret's type");
     }
     if (secret.value.find('\0') != std::string::npos) {
       return refuse(
@@ -150,8 +151,8 @@ Result<void> check_docker(const wire::ContainerInfo& container) {
   for (const wire::Parameter& parameter : container.docker().parameters()) {
     if (parameter.key() != "name") continue;
     return refuse(
-        "container.docker.parameters: 'name': the agent names the container; use network-alias or "
-        "label");
+        "container.docker.parameters: 'name': not allowed, because the agent chooses the "
+        "container's name; use network-alias or label instead");
   }
   return {};
 }
@@ -175,7 +176,7 @@ Result<void> check_start(const wire::TaskInfo& task) {
     return check_docker(task.container());
   }
   if (task.executor().type() != wire::ExecutorInfo::DEFAULT) return check_program(task.executor());
-  return refuse("executor.type: DEFAULT is for LAUNCH_GROUP; expected CUSTOM");
+  return refuse("executor.type: DEFAULT is only valid with LAUNCH_GROUP; expected CUSTOM");
 }
 
 bool has_image(const wire::ContainerInfo& container) {

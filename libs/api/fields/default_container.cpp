@@ -36,8 +36,8 @@ Result<std::vector<std::string>> check_default_container(std::string_view json,
   }
   if (!texts.empty()) return refuse(texts.front());
   texts.emplace_back(
-      "type: no containerizer in --containerizers runs this type, so tasks without a container "
-      "fail");
+      "type: no containerizer in --containerizers supports this type, so tasks that specify no "
+      "container will fail");
   return texts;
 }
 

@@ -43,14 +43,16 @@ constexpr Cells kForCniPlugins{kForPlugins, warned(kNeedsTypeMesos), kWarnedNeed
                                kWarnedNeedsMesos};
 
 constexpr std::string_view kShownNote = "shown in the state";
-constexpr std::string_view kPriorityNote = "only in Meseta; [also a label](preemption.md)";
+constexpr std::string_view kPriorityNote =
+    "only in Meseta; [can also be set with a label](preemption.md)";
 
 constexpr auto kTask = std::to_array<Row>({
     {"name", kAllNoEffect, kShownNote},
     {"task_id", kAllApplied},
     {"agent_id", kAllApplied, "must match the agent of the offers"},
     nested_row("resources", Subject::Resource),
-    {"limits", kContainedOrWarned, "`mesos` needs `cgroups/cpu` and `cgroups/mem`, or it warns"},
+    {"limits", kContainedOrWarned,
+     "`mesos` warns unless it has the `cgroups/cpu` and `cgroups/mem` isolators"},
     nested_row("command", Subject::Command),
     nested_row("executor", Subject::CustomExecutor),
     nested_row("container", Subject::Container),
@@ -79,7 +81,7 @@ constexpr auto kCommand = std::to_array<Row>({
     {"arguments",
      {without_shell(Outcome::Applied), kApplied, without_shell(Outcome::Applied),
       without_shell(Outcome::Passed)}},
-    {"user", kAllApplied, "a user other than the agent's needs root"},
+    {"user", kAllApplied, "switching to another user requires an agent that runs as root"},
     nested_row("environment.variables", Subject::Variable),
     {"uris.value", kAllApplied},
     {"uris.executable", kAllApplied},
@@ -107,7 +109,7 @@ constexpr auto kContainer = std::to_array<Row>({
      "`docker` runs containers of type DOCKER, and the others run those of type MESOS"},
     nested_row("volumes", Subject::Volume),
     nested_row("mesos.image", Subject::Image),
-    {"hostname", kContainedOrWarned, "Docker refuses it in the host's network"},
+    {"hostname", kContainedOrWarned, "Docker refuses it with host networking"},
     {"docker.image", kMounted,
      "with type MESOS, `mesos.image` must be unset or name the same image"},
     {"docker.force_pull_image", kContainedOrWarned},
@@ -119,17 +121,18 @@ constexpr auto kContainer = std::to_array<Row>({
     {"docker.port_mappings.{host_port,container_port,protocol}", kDockerOrWarned},
     {"docker.privileged", kDockerOrWarned},
     {"docker.parameters.{key,value}", kMostlyDocker,
-     "`mesos` warns of a `volume` for Docker's socket, and refuses the others"},
+     "`mesos` warns about a `volume` parameter for Docker's socket, and refuses all other "
+     "parameters"},
     {"network_infos.name",
      {kApplied,
       {Outcome::Warned, "Docker needs docker.network=USER", "docker.network=USER",
        Outcome::Applied},
       kWarnedNeedsMesos,
       kRefusedNeedsMesos},
-     "`process`, and `mesos` without `network/cni`, refuse it, but only warn of `default` and "
-     "`host` without `--network-cni-config-dir`"},
+     "refused by `process`, and by `mesos` without `network/cni`; if `--network-cni-config-dir` is "
+     "not set, the names `default` and `host` only cause a warning"},
     {"network_infos.port_mappings.{host_port,container_port,protocol}", kContainedOrWarned,
-     "`mesos` needs a `name`, or it warns"},
+     "`mesos` warns unless the network has a `name`"},
     {"network_infos.ip_addresses", kForCniPlugins, "with Docker, use the `ip` parameter"},
     {"network_infos.groups", kForCniPlugins},
     {"network_infos.labels", {kPassed, kNoEffect, kNoEffect, kNoEffect}},
@@ -170,7 +173,7 @@ constexpr auto kVolume = std::to_array<Row>({
     {"source.host_path.mount_propagation.mode=BIDIRECTIONAL", kDockerOrRefused},
     {"source.sandbox_path.{type,path}",
      {kApplied, kApplied, kDepends, kRefusedNeedsMesos},
-     "`process` refuses all but a persistent volume of the group's executor"},
+     "`process` accepts only a persistent volume of the group's executor"},
     {"source.docker_volume.name", kContainedOrRefused},
     {"source.docker_volume.driver", kContainedOrRefused},
     {"source.docker_volume.driver_options",
@@ -195,7 +198,7 @@ constexpr auto kImage = std::to_array<Row>({
     {"docker.credential", all(warned("credentials come from docker.config or --docker-config"))},
     {"appc.name",
      {kApplied, kOtherImage, kRefusedNeedsMesos, kPassed},
-     "`mesos` needs it in `--images-dir`"},
+     "`mesos` needs the image to be in `--images-dir`"},
     {"appc.id",
      all(refused("an Appc image id cannot be verified; use a Docker image with a digest"))},
     {"appc.labels", all(warned("an Appc image is looked up by name only"))},
@@ -236,7 +239,7 @@ constexpr auto kCheck = std::to_array<Row>({
 constexpr auto kCheckCommand = std::to_array<Row>({
     {"value", kRefusedByModules},
     {"shell", kRefusedByModules},
-    {"arguments", kRefusedByModules, "no effect with the shell"},
+    {"arguments", kRefusedByModules, "no effect with `shell=true`"},
     {"environment.variables.{name,value}", kRefusedByModules},
     {"environment.variables.type", kRefusedByModules},
     {"environment.variables.secret", kRefusedByModules, {}, Subject::Secret},
@@ -290,7 +293,7 @@ constexpr auto kDefaultExecutor = std::to_array<Row>({
     {"framework_id", kAllNoEffect, kOwnFramework},
     nested_row("resources", Subject::Resource),
     {"command", all(warned("only an executor of type CUSTOM runs a command"))},
-    {"container", {}, "its tasks inherit most of it", Subject::Container},
+    {"container", {}, "the executor's tasks inherit most of these settings", Subject::Container},
     {"shutdown_grace_period", all(warned("each task has its own kill_policy"))},
     {"data", kAllNoEffect},
     {"name", kAllNoEffect, kShownNote},
@@ -308,7 +311,7 @@ constexpr auto kNestedContainer = std::to_array<Row>({
     {"limits", kSetByParent},
     {"command.value", kAllApplied},
     {"command.shell", kAllApplied},
-    {"command.arguments", kAllApplied, "no effect with the shell"},
+    {"command.arguments", kAllApplied, "no effect with `shell=true`"},
     {"command.user", kAllApplied},
     {"command.environment.variables.{name,value}", kAllApplied},
     {"command.environment.variables.type", kAllApplied},
@@ -335,7 +338,7 @@ constexpr auto kNestedContainer = std::to_array<Row>({
     {"container.linux_info.share_cgroups=false", kSetByParent},
 });
 
-constexpr std::string_view kAsOffered = "must be as in the offer";
+constexpr std::string_view kAsOffered = "must match the offer";
 constexpr std::string_view kSelectsNote = "only selects among the agent's `--resources`";
 constexpr Cells kVolumeRefused =
     all(refused("a persistent volume is always a folder on its disk; use container.volumes"));
@@ -349,7 +352,7 @@ constexpr auto kResource = std::to_array<Row>({
     {"ranges.range.{begin,end}", kAllApplied},
     {"set", kAllApplied},
     {"allocation_info", kAllApplied, kAsOffered},
-    {"role", kAllApplied, "only without `reservations`"},
+    {"role", kAllApplied, "used only if `reservations` is not set"},
     {"reservation.principal", kAllApplied},
     {"reservation.labels", kAllApplied},
     {"reservation.role", kAllNoEffect, "the role is read only from `reservations`"},
@@ -358,7 +361,7 @@ constexpr auto kResource = std::to_array<Row>({
     {"reservations.role", kAllApplied},
     {"reservations.principal", kAllApplied},
     {"reservations.labels", kAllApplied},
-    {"revocable", kAllApplied, "must be as in the offer; a QoS controller can evict the task"},
+    {"revocable", kAllApplied, "must match the offer; a QoS controller can evict the task"},
     {"provider_id", kAllApplied, kSelectsNote},
     {"shared", kAllApplied},
     {"disk.persistence.id", kRefusedByModules},
@@ -369,7 +372,7 @@ constexpr auto kResource = std::to_array<Row>({
     {"disk.volume.image", kVolumeRefused},
     {"disk.volume.source", kVolumeRefused},
     {"disk.source.type", kAllApplied,
-     "must be as in the offer; only a persistent volume is stored on that disk"},
+     "must match the offer; only a persistent volume is stored on that disk"},
     {"disk.source.path", kAllApplied, kAsOffered},
     {"disk.source.mount", kAllApplied, kAsOffered},
     {"disk.source.id", kAllApplied, kSelectsNote},
@@ -385,7 +388,10 @@ constexpr auto kOperation = std::to_array<Row>({
     {"type", kAllApplied},
     {"id", kAllApplied, "refused for launches"},
     nested_row("launch.task_infos", Subject::Task),
-    {"launch_group.executor", {}, "or a [custom one](#custom-executor)", Subject::DefaultExecutor},
+    {"launch_group.executor",
+     {},
+     "can also be a [custom executor](#custom-executor)",
+     Subject::DefaultExecutor},
     nested_row("launch_group.task_group.tasks", Subject::Task),
     {"reserve.resources", kAllApplied, {}, Subject::Resource},
     {"reserve.source", kAllApplied, {}, Subject::Resource},
@@ -423,7 +429,8 @@ constexpr auto kFramework = std::to_array<Row>({
     {"offer_filters", kAllApplied},
     {"hostname", kAllNoEffect, kShownNote},
     {"webui_url", kAllNoEffect, kShownNote},
-    {"labels", kAllNoEffect, "shown in the state. `meseta.priority` stands for `priority`"},
+    {"labels", kAllNoEffect,
+     "shown in the state. The label `meseta.priority` is an alternative to `priority`"},
     {"priority", kAllApplied, kPriorityNote},
 });
 

@@ -303,7 +303,7 @@ Result<SchedulerCall> read_call(const DriverCall& call, const TaskDefaults& defa
   const bool subscribes = updates || call.kind == DriverCall::Kind::Subscribe;
   if (read->framework != call.framework || read->is_update != updates ||
       std::holds_alternative<Subscribe>(read->content) != subscribes) {
-    return refuse("type, framework_id: expected one valid value of each");
+    return refuse("type, framework_id: expected exactly one valid value for each of these fields");
   }
   if (auto* const accept = std::get_if<Accept>(&read->content)) {
     refuse_feedback(*accept, read->refused);
