@@ -144,7 +144,8 @@ void ComposeData::write_group(const std::vector<const Use*>& uses, StackDraft& s
     data.entries.push_back({.key = "folders", .value = list_node(folders)});
     if (!stack.find(begin.service)->set("data", std::move(data), begin.from))
       begin.from.add_problem(
-          "its files would be lost with each instance; fix the values that are left out");
+          "the volume's files would be lost whenever an instance is replaced; fix the values that "
+          "were left out");
   }
   for (const Use* const use : uses) {
     if (use->source.starts_with('.') && use->copy.empty())

@@ -271,9 +271,10 @@ Result<void> ComposeDocuments::include(YamlNode& item, const ComposeDocument& fr
   TRY(folders);
   auto env_files = paths_at(item.find("env_file"));
   TRY(env_files);
-  if (paths->empty()) return refuse_here("the item of include has no path; expected a file");
+  if (paths->empty())
+    return refuse_here("an include entry has no path; expected the path of a file");
   if (std::ranges::count(outer.includers, paths->front()) > 0)
-    return refuse_here(paths->front() + " includes itself; expected no cycle");
+    return refuse_here(paths->front() + " includes itself; expected includes without a cycle");
   const fs::path folder =
       folders->empty() ? fs::path(paths->front()).parent_path() : fs::path(folders->front());
   if (env_files->empty() && file_.is_file && file_.is_file(folder / ".env"))

@@ -113,7 +113,7 @@ void mark_env_file_values(const ForeignValue& service, const ComposeEnvironment&
     return;
   }
   if (!file.asks_cluster)
-    service.note("the result has values from env files as plain text; do not commit it");
+    service.note("the output contains values from env files in plain text; do not commit it");
   to.set_sensitive({names.begin(), names.end()});
 }
 
@@ -139,7 +139,7 @@ void follow_addresses(const std::map<std::string, std::string>& hosts, ComposeEn
         setting.from.note("is set by `uses`; the address is " + address_in_variables(other));
       } else {
         setting.from.note(
-            name + " names " + quote_input(host) + ", which does not resolve as a host name" +
+            name + " refers to " + quote_input(host) + ", which does not resolve as a host name" +
             (used ? "; set it in `command` from " + address_in_variables(other) : ""));
       }
     }

@@ -71,7 +71,9 @@ void check_single_file(const ForeignValue& root, const ForeignFile& file) {
     return file.is_file && file.is_file(stem.string() + ending);
   };
   if (root["include"].given() || exists(".override.yaml") || exists(".override.yml"))
-    root.add_problem("the file cannot be deployed alone");
+    root.add_problem(
+        "the file cannot be deployed on its own, because it uses `include` or has an override "
+        "file");
 }
 
 void remove_key(YamlNode& map, const char* key) {

@@ -92,7 +92,7 @@ std::vector<std::string> override_beside(const ForeignFile& file, ForeignNotes& 
       found.push_back(path);
       continue;
     }
-    notes.lines.emplace_back(1, std::string(name) + " is left out, because Compose reads only " +
+    notes.lines.emplace_back(1, std::string(name) + " is ignored, because Compose reads only " +
                                     Path(found.front()).filename().string());
   }
   return found;
@@ -143,7 +143,8 @@ Result<ComposeInputs> inputs_of(const ForeignFile& file, ForeignNotes& notes) {
     return inputs;
   }
   if (!paths.empty() && file.name != "-")
-    notes.lines.emplace_back(1, "COMPOSE_FILE is left out, because it begins with another file");
+    notes.lines.emplace_back(
+        1, "COMPOSE_FILE is ignored, because its first entry is a different file");
   if (has_default_name(file.name)) inputs.overrides = override_beside(file, notes);
   return inputs;
 }

@@ -36,7 +36,7 @@ void add_ports_of_agent(const ForeignValue& from, ServiceDraft& to) {
       const auto first = read_number(range.front());
       const auto last = read_number(range.back());
       if (!first || !last || *last < *first || *last - *first >= kPortRangeSizeMax) {
-        item.leave_out("expected a port, or a range of at most 100");
+        item.leave_out("expected a port, or a range of at most 100 ports");
         continue;
       }
       for (std::uint64_t i = 0; i <= *last - *first; ++i) {

@@ -183,7 +183,9 @@ class ComposeProject {
       inactive_services_.push_back(to_valid_name(from.key()));
       return from.leave_out("none of its profiles is in COMPOSE_PROFILES");
     }
-    if (from["extends"].given()) from["extends"].add_problem("the file cannot be deployed alone");
+    if (from["extends"].given())
+      from["extends"].add_problem(
+          "the file cannot be deployed on its own, because it uses `extends`");
     if (from["provider"].given()) report_as("provider", from["provider"]);
     if (!from["image"].given() && !from["build"].given()) return from.leave_out("it has no image");
     ServiceDraft to(stack_.unused_name(from.key()), job, file_.private_network);

@@ -25,7 +25,7 @@ std::vector<std::string> compose_words(const ForeignValue& from) {
     const bool is_bare = quote == 0 && substitution_end == 0;
     if (is_bare && std::string_view(";&|<>").find(c) != std::string_view::npos) {
       if (c == '>' && in_word && read_number(words.back().substr(0, 1))) words.pop_back();
-      from.note(std::string("ends before the ") + c +
+      from.note(std::string("the command is cut off before the ") + c +
                 ", as in Compose; use a shell to run the rest");
       return words;
     }

@@ -8,7 +8,7 @@ namespace meseta::convert {
 namespace {
 
 bool reject_for_older_master(const ForeignValue& from) {
-  from.reject("it needs masters of version 0.4.0 or later");
+  from.reject("this key needs masters of version 0.4.0 or later");
   return false;
 }
 

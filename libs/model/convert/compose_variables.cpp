@@ -127,11 +127,11 @@ Result<std::string> ComposeVariables::substitute(std::string_view term, int dept
   if (sign.ends_with('?')) {
     return refuse("the variable " + name + " is required" +
                   (term.empty() ? "" : " (" + std::string(term) + ")") +
-                  "; expected it in the environment or in .env");
+                  "; expected it to be set in the environment or in .env");
   }
   notes_.lines.emplace_back(line_, "the variable " + name +
                                        (env_file_.empty() ? "" : " in " + env_file_) +
-                                       " is not set, and counts as empty");
+                                       " is not set, and is treated as empty");
   return "";
 }
 
@@ -191,7 +191,7 @@ Result<std::string> ComposeVariables::take_value(std::string_view& text) {
     value += c == '\\' && !text.empty() ? escaped_in_value(take_front(text, 1).front(), quote)
                                         : std::string{c};
   }
-  return refuse("the value ends within quotes; expected a closing quote");
+  return refuse("the quoted value is not terminated; expected a closing quote");
 }
 
 Result<void> ComposeVariables::take_line(std::string_view& text) {
@@ -205,8 +205,9 @@ Result<void> ComposeVariables::take_line(std::string_view& text) {
     if (const std::size_t begin = text.find_first_not_of(" \t");
         begin != 0 && begin != std::string_view::npos && text[begin] == '#') {
       take_front(text, text.find_first_of("\r\n"));
-      notes_.lines.emplace_back(1, "the variable " + name + " in " + env_file_ +
-                                       " is empty, but Compose takes its comment as the value");
+      notes_.lines.emplace_back(
+          1, "the variable " + name + " in " + env_file_ +
+                 " is empty, but Compose uses the comment after it as the value");
     }
     const auto value = take_value(text);
     TRY(value);

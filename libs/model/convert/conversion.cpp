@@ -156,8 +156,9 @@ Result<Conversion> convert_file(const ForeignFile& file) {
                   kExpectedKinds);
   }
   if (!yaml->tags.empty()) {
-    return refuse(file.name + ":" + std::to_string(yaml->tags.begin()->first.first) +
-                  ": only Compose files can have !reset and !override; expected only the value");
+    return refuse(
+        file.name + ":" + std::to_string(yaml->tags.begin()->first.first) +
+        ": only Compose files can have !reset and !override; expected the value without a tag");
   }
   YamlNode& root = yaml->root;
   shorten_whole_numbers(root);

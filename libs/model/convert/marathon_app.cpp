@@ -77,7 +77,7 @@ void note_port_variable(const ForeignValue& app, const ForeignValue& mapping, st
   const std::string what =
       name + " holds the container's port, not the agent's port as in Marathon";
   if (!is_used) return mapping["containerPort"].note(what);
-  app["cmd"].add_problem(what + "; use containerPort 0, which makes both the same");
+  app["cmd"].add_problem(what + "; use containerPort 0, which makes the two ports the same");
 }
 
 // Converts the network and the ports of the app. Returns the names of the ports in order, so that
@@ -127,7 +127,7 @@ void convert_app_health(const ForeignValue& from, const std::vector<std::string>
     keys = {{"http", path.starts_with('/') ? path : "/" + path}};
   } else if (protocol.ends_with("TCP") || protocol.ends_with("HTTPS")) {
     keys = {{"tcp", "true"}};
-    if (protocol.ends_with("HTTPS")) from["protocol"].note("only the connection is checked");
+    if (protocol.ends_with("HTTPS")) from["protocol"].note("only the TCP connection is checked");
   } else {
     return from.leave_out("unknown protocol " + quote_input(protocol));
   }
@@ -160,7 +160,8 @@ void convert_app_constraint(const ForeignValue& from, ServiceDraft& to) {
     to.append("constraints", text_node(field + signs.at(kind) + words[2]), from);
   } else if (!limits.contains(kind)) {
     from.leave_out(
-        "expected UNIQUE, GROUP_BY, or MAX_PER, CLUSTER, IS, LIKE or UNLIKE with a value");
+        "expected UNIQUE or GROUP_BY, or one of these with a value: MAX_PER, CLUSTER, IS, LIKE, "
+        "UNLIKE");
   } else if (to.has("spread")) {
     from.leave_out("a service can be spread by only one property");
   } else {
@@ -177,7 +178,7 @@ void convert_app_volumes(const std::vector<ForeignValue>& volumes, ServiceDraft&
     const std::string path = one["containerPath"].text();
     if (to.has("data")) {
       one.leave_out("a service can have only one data volume, so " + path +
-                    " is lost with each instance");
+                    " is lost whenever an instance is replaced");
     } else if (to.set("data",
                       map_node({{"path", path}, {"size", one["persistent"]["size"].text() + "MB"}}),
                       one)) {

@@ -105,7 +105,7 @@ Result<StackDraft> convert_marathon(const ForeignValue& root) {
     if (stack.find(id) != nullptr) {
       from.leave_out("an earlier app has the same id");
     } else if (convert_marathon_app(from, to)) {
-      if (shared + to.name() + "/" != id) from["id"].note("has the name " + to.name());
+      if (shared + to.name() + "/" != id) from["id"].note("is renamed to " + to.name());
       stack.add(id, std::move(to));
     }
   }

@@ -21,12 +21,13 @@ constexpr std::uint64_t kAgentsMax = 1'000'000;
 AgentClass build_class(const scenario::AgentClass& from, const Building& building) {
   const std::int64_t gpus = gpus_milli(from.resources());
   if (gpus % 1000 != 0) {
-    building.refuse(from, "resources",
-                    "agents have whole GPU cards; expected an integer such as gpus:8");
+    building.refuse(
+        from, "resources",
+        "an agent must have a whole number of GPU cards; expected an integer such as gpus:8");
   }
   if (from.has_devices() && gpus == 0) {
     building.refuse(from, "devices",
-                    "the agents have no GPUs; expected them in resources, such as gpus:4");
+                    "the agents have no GPUs; expected gpus in resources, such as gpus:4");
   }
   const std::optional<std::int64_t> price = parse_price(from.price());
   if (!price && !from.price().empty()) {
@@ -82,7 +83,7 @@ void check_agent_names(const scenario::Scenario& from, const std::vector<AgentCl
         return building.findings.refuse(
             building.places.of_item(from.cluster(of), "names", item),
             name.empty()
-                ? "the name of an agent is empty; expected a host name"
+                ? "an agent name is empty; expected a host name"
                 : "two agents have the name " + quote_input(name) + "; expected unique names");
       }
       ++item;
@@ -149,7 +150,7 @@ std::vector<AgentClass> build_cluster(const scenario::Scenario& from,
     agents += new_class.count;
     if (!names.insert(new_class.name).second) {
       building.refuse(at, "name",
-                      "two classes of agents have the name " + quote_input(new_class.name) +
+                      "two agent classes have the name " + quote_input(new_class.name) +
                           "; expected unique names");
     }
     cluster.push_back(std::move(new_class));

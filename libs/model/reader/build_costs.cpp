@@ -30,7 +30,8 @@ CostProfile build_profile(const scenario::Costs& from, FileReader& files,
   const std::string name = normalized_path(path);
   const auto text = files.read(name);
   if (!text) {
-    findings.refuse(place, text.error().message + " (profile is default, none or a file)");
+    findings.refuse(
+        place, text.error().message + " (profile must be default, none or the path of a file)");
     return {};
   }
   auto profile = parse_cost_profile(*text, name);

@@ -42,11 +42,13 @@ void check_policy_load(const scenario::Framework& from, const CustomPolicy& poli
   if (std::holds_alternative<std::unique_ptr<SchedulerPolicy>>(policy)) {
     if (spec.grace > Duration{} || spec.away_max > 0) {
       const char* const field = spec.away_max > 0 ? "away_max" : "grace";
-      building.refuse(from, field, name + " defines its own tasks; expected no " + field);
+      building.refuse(from, field,
+                      name + " defines its own tasks; expected " + field + " to be omitted");
     }
     if (!has_load) return;
-    building.refuse(from, "policy",
-                    name + " creates its own tasks; expected no service, batch or trace");
+    building.refuse(
+        from, "policy",
+        name + " creates its own tasks; expected service, batch and trace to be omitted");
   } else if (std::holds_alternative<std::unique_ptr<TaskPolicy>>(policy)) {
     if (!has_load) {
       building.refuse(from, "policy",

@@ -33,9 +33,10 @@ std::string checked_pattern(const scenario::TaskRule& from, const std::string& k
                         "; expected a regular expression, such as 'web-.*'");
   } else if (pattern.ends_with("-*") || pattern.ends_with("_*") || pattern.ends_with("=*") ||
              pattern.ends_with(" *")) {
-    building.findings.warn(building.places.of(from, key),
-                           key + " is the regular expression " + quote_input(pattern) +
-                               ", in which * repeats one character; expected .* for any text");
+    building.findings.warn(
+        building.places.of(from, key),
+        key + " is the regular expression " + quote_input(pattern) +
+            ", in which * repeats the preceding character; expected .* to match any text");
   }
   return pattern;
 }
@@ -83,7 +84,8 @@ TaskRule build_task_rule(const scenario::TaskRule& from, const Building& buildin
   rule.unhealthy_after = build_distribution(from.unhealthy_after(), building);
   if (!building.places.given(from, "unhealthy")) {
     building.refuse(from, "unhealthy_after",
-                    "no task turns unhealthy; expected unhealthy: a probability such as 100%");
+                    "unhealthy_after has no effect without the key 'unhealthy'; expected "
+                    "'unhealthy' with a probability such as 100%");
   }
   return rule;
 }
@@ -143,8 +145,8 @@ void build_cluster_part(const scenario::ExternalFault& from, const Scenario& wit
   if (fault.targets_framework_agent &&
       std::any_of(within.cluster.begin(), within.cluster.end(), matches)) {
     building.refuse(from, "agents",
-                    "'its' means the agent of the framework's latest task, but is also a name in "
-                    "cluster; expected a different name in cluster");
+                    "'its' means the agent of the framework's latest task, but 'its' is also used "
+                    "as a name in 'cluster'; expected a different name there");
   }
   scenario::Fault plain;
   plain.set_kind(from.kind());
@@ -182,8 +184,8 @@ ExternalFault build_external_fault(const scenario::ExternalFault& from, const Sc
     for (const char* key : kKeysOfClusterFaults) {
       if (!building.places.given(from, key)) continue;
       building.refuse(from, key,
-                      "a fault of kind '" + from.kind() +
-                          "' has no target and no size; expected no '" + key + "'");
+                      "a fault of kind '" + from.kind() + "' takes no target or size; expected '" +
+                          key + "' to be omitted");
     }
   } else if (find_fault_kind(from.kind()) != nullptr) {
     build_cluster_part(from, within, building, fault);

@@ -88,17 +88,17 @@ void check_target(const scenario::Fault& from, const FaultSpec& fault, const Sce
     building.refuse(from, "domain",
                     "there are no agents in domain " + quote_input(fault.domain) +
                         known_names(fault.domain, domains_of(within.cluster),
-                                    "a class of agents with this domain in cluster"));
+                                    "an agent class with this domain in 'cluster'"));
   } else if (!fault.agents.empty() && !has_agents(within.cluster, fault.agents)) {
     building.refuse(from, "agents",
-                    "there are no agents " + quote_input(fault.agents) +
+                    "no agents match " + quote_input(fault.agents) +
                         known_names(fault.agents, suggested_names(fault.agents, within.cluster),
-                                    "a class in cluster"));
+                                    "an agent class defined in 'cluster'"));
   } else if (!fault.framework.empty() && !has_framework(within.frameworks, fault.framework)) {
     building.refuse(from, "framework",
                     "there is no framework " + quote_input(fault.framework) +
                         known_names(fault.framework, names_of(within.frameworks),
-                                    "the name of one in frameworks"));
+                                    "a framework defined in 'frameworks'"));
   } else if (!fault.master.empty() && !has_master(within.policy.masters, fault.master)) {
     building.refuse(from, "master",
                     "there is no master " + quote_input(fault.master) +
@@ -131,8 +131,9 @@ std::string victims_of(const FaultKind& kind) {
 void check_victims(const scenario::Fault& from, const FaultKind& kind, const Building& building) {
   const auto check = [&](FaultKind::Victims victim, const std::string& name, const char* key) {
     if (name.empty() || kind.hits(victim)) return;
-    building.refuse(from, key,
-                    of_kind(kind) + " has no '" + key + "'; expected one of " + victims_of(kind));
+    building.refuse(
+        from, key,
+        of_kind(kind) + " does not take '" + key + "'; expected one of " + victims_of(kind));
   };
   check(FaultKind::Agents, from.domain(), "domain");
   check(FaultKind::Agents, from.agents(), "agents");
@@ -168,9 +169,10 @@ void read_end(const scenario::Fault& from, const FaultKind& kind, const Building
               FaultSpec& fault) {
   if (from.has_for_()) fault.heal = nanoseconds(from.for_());
   if (kind.heals == FaultKind::Heals::AtOnce && fault.heal) {
-    building.refuse(from, "for", of_kind(kind) + " ends at once; expected no 'for'");
+    building.refuse(from, "for", of_kind(kind) + " has no duration; expected 'for' to be omitted");
   } else if (kind.heals == FaultKind::Heals::Certainly && !fault.heal) {
-    building.refuse(from, {}, of_kind(kind) + " must end; expected for: a duration such as 30s");
+    building.refuse(from, {},
+                    of_kind(kind) + " needs a duration; expected the key 'for', as in for: 30s");
   }
 }
 
@@ -185,9 +187,10 @@ FaultSpec build_fault(const scenario::Fault& from, const Scenario& within,
                   .master = from.master()};
   const FaultKind* const kind = find_fault_kind(from.kind());
   if (find_external_kind(from.kind()) != nullptr) {
-    building.refuse(from, "kind",
-                    "a fault of kind '" + from.kind() +
-                        "' is for external frameworks; expected it in external.faults");
+    building.refuse(
+        from, "kind",
+        "a fault of kind '" + from.kind() +
+            "' applies only to external frameworks; expected this fault in external.faults");
     return fault;
   }
   if (kind == nullptr) {

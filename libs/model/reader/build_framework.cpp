@@ -55,10 +55,10 @@ Arrivals build_arrivals(const scenario::Batch& batch, const Building& building) 
   }
   const auto last_by = [&](const char* field, std::int64_t interval) {
     if (batch.tasks() == 0 || interval <= kArrivalsMax.ns / batch.tasks()) return;
-    building.refuse(
-        from, field,
-        "the last of " + std::to_string(batch.tasks()) +
-            " tasks would arrive after more than ten years; expected a shorter time between them");
+    building.refuse(from, field,
+                    "the last of " + std::to_string(batch.tasks()) +
+                        " tasks would arrive after more than ten years; expected a shorter "
+                        "interval between arrivals");
   };
   if (from.has_every()) {
     last_by("every", from.every());
@@ -91,7 +91,7 @@ ServiceLoad build_service(const scenario::Service& from, const Building& buildin
     load.lifetime = build_distribution(from.lifetime(), building);
     // With a lifetime of zero, tasks could end and be replaced forever without time advancing.
     if (always_zero(*load.lifetime)) {
-      building.refuse(from, "lifetime", "lifetime is always 0s; expected a longer one");
+      building.refuse(from, "lifetime", "lifetime is always 0s; expected a longer lifetime");
     }
   } else if (from.fail() > 0) {
     building.refuse(from, "fail",
@@ -132,8 +132,8 @@ void warn_of_recorded_agents(const scenario::Framework& from, const TraceLoad& l
   const auto runs = [&](std::uint32_t job) { return !trace.jobs[job].agent.empty(); };
   if (std::none_of(load.jobs.begin(), load.jobs.end(), runs)) return;
   building.findings.warn(building.places.of(from, "trace"),
-                         "the agents that the trace names are ignored with a custom policy, and "
-                         "with start: easy or fcfs; the tasks are placed again");
+                         "with a custom policy, `start: easy` or `start: fcfs`, the agents "
+                         "recorded in the trace are ignored and the tasks are placed from scratch");
 }
 
 void build_load(const scenario::Framework& from, const std::vector<LoadedTrace>& traces,
@@ -186,7 +186,7 @@ void check_terminates(const FrameworkSpec& spec, const scenario::Framework& from
   } else if (spec.trace && traces[spec.trace->trace].endless) {
     field = "trace", why = traces[spec.trace->trace].source->end() == scenario::Trace::NEVER
                                ? "has a trace with end: never"
-                               : "has a trace with tasks without a duration";
+                               : "has a trace in which some tasks have no duration";
   } else if (!spec.service && !spec.batch && !spec.trace) {
     field = "policy", why = "has a custom policy";
   }

@@ -177,7 +177,7 @@ Distribution build_distribution(const scenario::Distribution& from, const Buildi
   }
   if (from.has_min() != from.has_max()) {
     const std::string given = from.has_min() ? "min" : "max";
-    building.refuse(from, given, given + " is given alone; expected both min and max");
+    building.refuse(from, given, given + " cannot be used on its own; expected both min and max");
     return distribution;
   }
   if (from.has_fixed()) return Distribution::fixed(nanoseconds(from.fixed()));

@@ -25,8 +25,9 @@ void build_compose_volumes(const scenario::ServiceOrJob& from, bool has_project,
   spec.keeps_size = !spec.task.data.empty() && !building.places.given(from.data(), "size");
   if (from.compose_volumes().empty()) return;
   if (!has_project || spec.task.image.empty()) {
-    return building.refuse(from, "compose_volumes",
-                           "compose_volumes needs an image, and the key project in the file");
+    return building.refuse(
+        from, "compose_volumes",
+        "compose_volumes requires both an image and the top-level key 'project'");
   }
   std::set<std::string> targets;
   for (const scenario::ComposeVolume& one : from.compose_volumes()) {
@@ -34,7 +35,8 @@ void build_compose_volumes(const scenario::ServiceOrJob& from, bool has_project,
     if (target.empty() || !targets.insert(target).second) {
       building.refuse(one, "target",
                       "target is " + quote_input(one.target()) +
-                          "; expected an absolute path without .. that no other item has");
+                          "; expected an absolute path that does not contain '..' and is not used "
+                          "by another item");
     }
     spec.compose_volumes.push_back({one.source(), target, one.read_only(), one.size(), one.file()});
   }

@@ -85,9 +85,9 @@ placement::Preferences build_preferences(const scenario::Preferences& from,
   }
   for (const auto& one : from.spread()) {
     if (one.has_tasks_max() || one.places_min() > 1) {
-      building.refuse(
-          one, one.has_tasks_max() ? "tasks_max" : "places_min",
-          "a preference cannot set a limit; expected this rule in spread, outside prefers");
+      building.refuse(one, one.has_tasks_max() ? "tasks_max" : "places_min",
+                      "a preference cannot set a limit; expected this rule under 'spread', not "
+                      "under 'prefers'");
     }
     preferences.spread.push_back(build_spread_rule(one, building));
   }
@@ -132,9 +132,10 @@ void check_rule_names(const scenario::Scenario& from, const Scenario& built,
   const auto check = [&](const google::protobuf::Message& at, const char* field,
                          const std::string& name) {
     if (name.empty() || building.findings.any() || names.contains(name)) return;
-    building.refuse(at, field,
-                    "no set of rules has the name " + quote_input(name) +
-                        known_names(name, {names.begin(), names.end()}, "it in the list 'rules'"));
+    building.refuse(
+        at, field,
+        "there is no rule set " + quote_input(name) +
+            known_names(name, {names.begin(), names.end()}, "a rule set defined in 'rules'"));
   };
   for (const scenario::Framework& framework : from.frameworks()) {
     check(framework, "rules", framework.rules());
@@ -174,7 +175,7 @@ void build_rules(const scenario::Scenario& from, const Building& building, Scena
     if (!names.insert(one.name()).second) {
       building.refuse(
           one, "name",
-          "two sets of rules have the name " + quote_input(one.name()) + "; expected unique names");
+          "two rule sets have the name " + quote_input(one.name()) + "; expected unique names");
     }
     built.rules.push_back(build_rule_set(one, building));
   }

@@ -126,7 +126,8 @@ class ContainerSettingsBuilder {
   std::string claim_target(const char* key, int index, const std::string& text) {
     std::string path = container_path(text);
     if (!path.empty() && targets_.insert(path).second) return path;
-    refuse_item(key, index, text, "an absolute path without .. at which nothing else is mounted");
+    refuse_item(key, index, text,
+                "an absolute path that does not contain '..' and is not already a mount point");
     return {};
   }
 
@@ -156,8 +157,8 @@ class ContainerSettingsBuilder {
         return building_.findings.refuse(
             building_.places.of_item(data, "folders", i),
             "the folder is " + quote_input(data.folders(i)) +
-                "; expected a name of letters, digits and -._, a colon, and an absolute path at "
-                "which nothing else is mounted");
+                "; expected NAME:PATH, where NAME consists of letters, digits, '-', '.' and '_', "
+                "and PATH is an absolute path that is not already a mount point");
       }
       to_.data_folders.push_back({name, path, read_only});
     }
@@ -240,7 +241,7 @@ class ContainerSettingsBuilder {
     if (from_.cpu_limit() == 0 || from_.cpu_limit() >= requested(KnownName::Cpus).milli) return;
     building_.refuse(from_, "cpu_limit",
                      "cpu_limit is less than cpus in resources, which is " +
-                         to_string(requested(KnownName::Cpus)) + "; expected at least as much");
+                         to_string(requested(KnownName::Cpus)) + "; expected at least that amount");
   }
 
   void set_gpus() {
@@ -260,7 +261,7 @@ class ContainerSettingsBuilder {
     if (to_.hostname.size() <= kBytesMax && std::ranges::all_of(to_.hostname, is_plain)) return;
     building_.refuse(from_, "hostname",
                      "hostname is " + quote_input(to_.hostname) +
-                         "; expected at most 64 letters, digits and -._");
+                         "; expected at most 64 letters, digits, '-', '.' or '_'");
   }
 
   void set_stop_signal() {
@@ -287,7 +288,7 @@ class ContainerSettingsBuilder {
       } else if (scope == SysctlScope::Network && !has_own_network(task_)) {
         building_.refuse(one, {},
                          name +
-                             " would change the network of the agent; expected a service in "
+                             " would change the agent's network settings; expected a service in "
                              "the private network, or with a named network");
       } else if (value.empty() || value.size() > kValueBytesMax ||
                  std::ranges::any_of(value,
@@ -321,7 +322,7 @@ class ContainerSettingsBuilder {
                  std::ranges::any_of(text, is_control_character)) {
         building_.refuse(one, {},
                          "the subpath is " + quote_input(text) +
-                             "; expected a relative path without .. or colons, as in site/www");
+                             "; expected a relative path without '..' or colons, as in site/www");
       } else if (const std::size_t end = part.rfind('/'); end != 0) {
         to_.subpaths.push_back({path, part.substr(1, end - 1)});
       }
@@ -339,11 +340,12 @@ class ContainerSettingsBuilder {
     if (to_.folder.empty() && !from_.working_dir().empty()) {
       building_.refuse(from_, "working_dir",
                        "working_dir is " + quote_input(from_.working_dir()) +
-                           "; expected an absolute path without ..");
+                           "; expected an absolute path without '..'");
     }
     to_.user = from_.image_user();
     if (!to_.user.empty() && !task_.user.empty())
-      building_.refuse(from_, "image_user", "image_user is given with user; expected one of them");
+      building_.refuse(from_, "image_user",
+                       "both image_user and user are given; expected only one of them");
   }
 
   void set_memory() {
@@ -355,7 +357,7 @@ class ContainerSettingsBuilder {
       return;
     }
     building_.refuse(from_, "memory_limit",
-                     "memory_limit is less than mem in resources; expected at least as much");
+                     "memory_limit is less than mem in resources; expected at least that amount");
   }
 
   const scenario::ServiceOrJob& from_;

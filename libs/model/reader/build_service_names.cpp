@@ -49,7 +49,7 @@ void build_service_names(const scenario::ServiceOrJob& from, bool has_namespace,
   to.dns_search = read(
       {"dns_search", from.dns_search(), services::is_host_name, "a domain such as example.org"});
   to.dns_options = read({"dns_options", from.dns_options(), services::is_resolver_option,
-                         "an option of resolv.conf, such as ndots:2"});
+                         "a resolv.conf option such as ndots:2"});
 }
 
 }  // namespace meseta

@@ -42,21 +42,22 @@ void add_checked_port(const scenario::ServiceOrJob& from, const Building& buildi
     if (!one.udp && (named.empty() || named == std::to_string(one.to)))
       return spec.task.private_ports.push_back({.inner = one.to, .host = one.to});
   }
-  building.refuse(
-      from.health(), "port",
-      "the TCP port to check is not a port of the service; expected it in ports or publish");
+  building.refuse(from.health(), "port",
+                  "the health check's TCP port is not one of the service's ports; expected a port "
+                  "listed in 'ports' or 'publish'");
 }
 
 void build_private_ports(const scenario::ServiceOrJob& from, const Building& building,
                          services::ServiceSpec& spec) {
   for (const scenario::Port& port : from.ports()) {
     if (port.host() != 0) {
-      building.refuse(
-          port, "host",
-          "in the private network, ports cannot open a port on the agent; expected publish: [\"" +
-              std::to_string(port.host()) + ":" + std::to_string(port.port()) + "\"]");
+      building.refuse(port, "host",
+                      "in the private network, the key 'ports' cannot open a port on the agent; "
+                      "expected publish: [\"" +
+                          std::to_string(port.host()) + ":" + std::to_string(port.port()) + "\"]");
     } else if (port.port() == 0) {
-      building.refuse(port, "port", "in the private network a port needs its number, such as 80");
+      building.refuse(port, "port",
+                      "in the private network, each port needs a port number, such as 80");
     }
   }
   spec.task.private_ports = std::exchange(spec.task.ports, {});
@@ -71,9 +72,10 @@ std::vector<std::string> build_aliases(const Message& from, const Building& buil
   for (int i = 0; i < from.aliases_size(); ++i) {
     if (services::is_network_name(from.aliases(i)) && services::parse_ip(from.aliases(i)) == 0)
       continue;
-    building.findings.refuse(building.places.of_item(from, "aliases", i),
-                             "the alias is " + quote_input(from.aliases(i)) +
-                                 "; expected a name of at most 189 letters, digits and -._");
+    building.findings.refuse(
+        building.places.of_item(from, "aliases", i),
+        "the alias is " + quote_input(from.aliases(i)) +
+            "; expected a name of at most 189 letters, digits, '-', '.' or '_'");
   }
   return sorted_names(from.aliases());
 }
@@ -101,10 +103,10 @@ std::vector<services::JoinedNetwork> build_joined_networks(const scenario::Servi
     if (!services::is_network_name(one.name())) {
       building.refuse(one, "name",
                       "the network is " + quote_input(one.name()) +
-                          "; expected a name of at most 189 letters, digits and -._");
+                          "; expected a name of at most 189 letters, digits, '-', '.' or '_'");
     } else if (std::ranges::count(networks, one.name(), &services::JoinedNetwork::name) > 0) {
       building.refuse(one, "name",
-                      "the network " + one.name() + " is named twice; expected each network once");
+                      "the network " + one.name() + " is listed twice; expected each network once");
     }
     networks.push_back(
         {.name = one.name(),
@@ -117,7 +119,7 @@ std::vector<services::JoinedNetwork> build_joined_networks(const scenario::Servi
   if (sharings > kSharingsMax) {
     building.refuse(from, "networks",
                     "shared_with has " + std::to_string(sharings) +
-                        " items in all networks together; expected at most 100");
+                        " items across all networks; expected at most 100");
   }
   std::ranges::sort(networks, {}, &services::JoinedNetwork::name);
   return networks;
@@ -132,15 +134,16 @@ void build_service_network(const scenario::ServiceOrJob& from, bool is_private,
     for (const std::string key : {"publish", "aliases", "allow", "calls", "networks"}) {
       if (!building.places.given(from, key)) continue;
       building.refuse(from, key,
-                      key + " is for the private network; expected " +
-                          (is_private ? "no network: host" : "private_network: true in the file"));
+                      key + " applies only to the private network; expected " +
+                          (is_private ? "a service without network: host"
+                                      : "private_network: true in the file"));
     }
     return;
   }
   if (!from.network().empty()) {
     building.refuse(from, "network",
                     "network is " + quote_input(from.network()) +
-                        " in a file with private_network; expected host, or no network");
+                        " in a file with private_network; expected host, or no 'network' key");
   }
   spec.terms.aliases = build_aliases(from, building);
   spec.terms.allowed_namespaces = build_namespaces(from, "allow", from.allow(), building);

@@ -28,7 +28,7 @@ void check_job_combinations(const scenario::ServiceOrJob& from, const services::
                             const Building& building) {
   if (terms.instances == 0) {
     building.refuse(from, "instances",
-                    std::string("instances of a job is ") + (terms.everywhere ? "all" : "0") +
+                    std::string("the job has instances: ") + (terms.everywhere ? "all" : "0") +
                         "; expected an integer from 1 to 10000");
   }
   if (!terms.time_zone.empty() && terms.schedule.empty()) {
@@ -43,7 +43,8 @@ void check_job_combinations(const scenario::ServiceOrJob& from, const services::
   for (const scenario::Template& one : from.templates()) {
     if (one.signal().empty()) continue;
     building.refuse(one, "signal",
-                    "the templates of a job are filled once; expected signal only in services");
+                    "a job's templates are filled in only once; expected 'signal' only in a "
+                    "service's templates");
   }
 }
 
@@ -61,11 +62,12 @@ void check_dependency_cycle(const std::string& name,
     for (const std::string& other : uses ? from.uses() : from.depends_on()) {
       check_dependency_cycle(other, unseen, path, building);
       if (!path.contains(other)) continue;
-      building.refuse(from, uses ? "uses" : "depends_on",
-                      quote_input(name) +
-                          (other == name ? " waits for itself"
-                                         : " and " + quote_input(other) + " wait for each other") +
-                          "; expected no cycle in uses (templates give addresses without waiting)");
+      building.refuse(
+          from, uses ? "uses" : "depends_on",
+          quote_input(name) +
+              (other == name ? " waits for itself"
+                             : " and " + quote_input(other) + " wait for each other") +
+              "; expected 'uses' without a cycle (a template provides addresses without waiting)");
     }
   }
   path.erase(name);
@@ -89,12 +91,14 @@ services::Data build_data(const scenario::ServiceOrJob& from, const Building& bu
   const bool is_shared = !from.data().of().empty();
   if (path.empty() == from.data().folders().empty() || (is_shared && !path.empty())) {
     building.refuse(from.data(), {},
-                    is_shared ? "data.of is given; expected data.folders with it, and no data.path"
+                    is_shared ? "data.of is given; expected data.folders to be set as well, and "
+                                "data.path to be omitted"
                               : "expected either path or folders in data");
   }
   if (is_shared && building.places.given(from.data(), "size"))
-    building.refuse(from.data(), "size",
-                    "size is given with data.of; expected size in the service that data.of names");
+    building.refuse(
+        from.data(), "size",
+        "size is given with data.of; expected size only in the service that data.of refers to");
   if (is_shared) return {};
   if (path.empty()) return {.path = "data", .megabytes = from.data().size()};
   if (path.starts_with("./")) path.erase(0, 2);
@@ -138,9 +142,10 @@ void add_templates(const scenario::ServiceOrJob& from, const Building& building,
   for (const scenario::Template& one : from.templates()) {
     const std::string name = one.file().substr(one.file().rfind('/') + 1);
     if (!taken.insert(name).second) {
-      building.refuse(one, "file",
-                      "the name " + quote_input(name) +
-                          " is taken in the sandbox; expected a template with another name");
+      building.refuse(
+          one, "file",
+          "the name " + quote_input(name) +
+              " is already used in the sandbox; expected a different file name for the template");
     }
     task.templates.push_back({.file = {.name = name, .source = one.file()},
                               .services = sorted_names(one.services()),
@@ -172,7 +177,7 @@ void check_uses(const scenario::Scenario& from, const Building& building) {
           building.places.of_item(*one, "uses", i),
           quote_input(used) +
               (is_label(used)
-                   ? " is a job, which has no address; expected it in depends_on"
+                   ? " is a job, which has no address; expected jobs to be listed in depends_on"
                    : " is not a valid service name; expected lower-case letters, digits and '-'"));
     }
   }
@@ -194,7 +199,8 @@ void warn_of_absent_services(const scenario::Scenario& from, const Building& bui
     for (const scenario::ServiceOrJob& one : job ? from.jobs() : from.services()) {
       check(one.uses(), building.places.of(one, "uses"), quote_input(one.name()) + " never starts");
       for (const scenario::Template& file : one.templates()) {
-        check(file.services(), building.places.of(file, "services"), "it has no addresses");
+        check(file.services(), building.places.of(file, "services"),
+              "the template gets no addresses for it");
       }
     }
   }

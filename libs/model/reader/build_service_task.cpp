@@ -75,13 +75,18 @@ std::vector<services::NamedText> build_environment(const Program& from, const Bu
     for (const scenario::Variable& one : *list) {
       const std::string variable = "the variable " + quote_input(one.name());
       if (!is_variable_name(one.name())) {
-        building.refuse(one, {}, variable + " has an invalid name; expected one without =");
+        building.refuse(one, {}, variable + " has an invalid name; expected a name without '='");
       } else if (!names.insert(one.name()).second) {
-        building.refuse(one, {}, variable + " is set twice; expected it in environment or secrets");
+        building.refuse(
+            one, {},
+            variable + " is set twice; expected it in either environment or secrets, not both");
       } else if (secret && one.value().empty()) {
-        building.refuse(one, {}, variable + " has no file; expected the path of its secret");
+        building.refuse(
+            one, {},
+            variable + " has no file; expected the path of the file that holds the secret");
       } else if (reference && one.value().empty()) {
-        building.refuse(one, {}, variable + " has no secret; expected its name on the agents");
+        building.refuse(one, {},
+                        variable + " names no secret; expected the name of a secret on the agents");
       }
       variables.push_back({.name = one.name(), .reference = reference});
       (secret ? variables.back().source : variables.back().text) = one.value();
@@ -186,7 +191,8 @@ services::Health build_health(const scenario::ServiceOrJob& service, const Build
                          !from.arguments().empty(), from.image(), from.disable()};
   if (std::ranges::count(kinds, true) != 1) {
     building.refuse(
-        from, {}, "expected exactly one of http, tcp and command in health, or image, or disable");
+        from, {},
+        "expected exactly one of these keys in health: http, tcp, command, image, disable");
   }
   if (from.image() || from.disable()) return build_image_health(service, building);
   if (from.grace_interval() != 0)
@@ -214,8 +220,8 @@ services::Health build_health(const scenario::ServiceOrJob& service, const Build
   if (ports.empty() && !service.publish().empty()) return health;
   if (port == ports.end()) {
     building.refuse(from, "port",
-                    "the TCP port to check is not a port of the service; expected it in ports, as "
-                    "in ports: [80]");
+                    "the health check's TCP port is not one of the service's ports; expected a "
+                    "port listed in 'ports', as in ports: [80]");
   }
   health.port = static_cast<std::uint32_t>(port - ports.begin());
   return health;
@@ -243,7 +249,8 @@ TaskSpec::Containerizer build_containerizer(const scenario::ServiceOrJob& from,
   if (from.containerizer() == scenario::ServiceOrJob::MESOS) return TaskSpec::Containerizer::Mesos;
   if (from.containerizer() == scenario::ServiceOrJob::ANY) return TaskSpec::Containerizer::Any;
   if (from.image().empty()) {
-    building.refuse(from, "containerizer", "containerizer is docker without image; expected both");
+    building.refuse(from, "containerizer",
+                    "containerizer is docker, but no image is given; expected an image");
   }
   if (!from.sidecars().empty() || !from.before().empty()) {
     building.refuse(from, "containerizer",
@@ -262,7 +269,8 @@ void refuse_no_program(const Program& from, const Building& building) {
 
 std::string build_command(const scenario::ServiceOrJob& from, const Building& building) {
   if (!from.command().empty() && !from.arguments().empty()) {
-    building.refuse(from, "arguments", "arguments is given with command; expected one of them");
+    building.refuse(from, "arguments",
+                    "both arguments and command are given; expected only one of them");
   }
   if (has_own_program(from)) return from.command();
   if (from.sidecars().empty()) refuse_no_program(from, building);
@@ -284,7 +292,9 @@ void add_companions(const scenario::ServiceOrJob& from, const Building& building
       if (one.image().empty() && one.command().empty()) refuse_no_program(one, building);
       for (const std::string key : {"before_steps", "restart"}) {
         if (!step || !building.places.given(one, key)) continue;
-        building.refuse(one, key, "a step has no " + key + "; expected it only in sidecars");
+        building.refuse(
+            one, key,
+            "a step cannot have the key '" + key + "'; expected this key only in sidecars");
       }
       (step ? task.before : task.sidecars)
           .push_back({.name = one.name(),
@@ -306,7 +316,8 @@ services::Behavior build_behavior(const scenario::Behavior& from, const scenario
   if (from.outcome() == scenario::Behavior::UNHEALTHY && !of.has_health()) {
     building.refuse(
         from, "outcome",
-        quote_input(of.name()) + " has no health check to fail; expected works or fails");
+        quote_input(of.name()) +
+            " has no health check that could fail; expected the outcome 'works' or 'fails'");
   }
   using Outcome = services::Behavior::Outcome;
   services::Behavior behavior{.after = nanoseconds(from.after())};

@@ -42,9 +42,10 @@ void build_sensitive(const Definition& from, const Building& building, services:
   for (int i = 0; i < from.sensitive_size(); ++i) {
     task.sensitive.add(from.sensitive(i));
     if (known.contains(from.sensitive(i))) continue;
-    building.findings.refuse(building.places.of_item(from, "sensitive", i),
-                             "sensitive has " + quote_input(from.sensitive(i)) +
-                                 "; expected the name of a variable in environment, or command");
+    building.findings.refuse(
+        building.places.of_item(from, "sensitive", i),
+        "sensitive has " + quote_input(from.sensitive(i)) +
+            "; expected the name of a variable in environment, or the word 'command'");
   }
 }
 
@@ -56,8 +57,8 @@ void refuse_inapplicable_keys(const Definition& from, bool job, const Building& 
     if (!building.places.given(from, key)) continue;
     if (key == std::string_view("data") && !from.data().of().empty()) continue;
     building.refuse(from, key,
-                    std::string("a ") + (job ? "job" : "service") + " has no " + key +
-                        "; expected it only in " + (job ? "services" : "jobs"));
+                    std::string("a ") + (job ? "job" : "service") + " cannot have the key '" + key +
+                        "'; expected this key only in " + (job ? "services" : "jobs"));
   }
 }
 
@@ -95,8 +96,10 @@ services::Terms build_service_settings(const Definition& from, bool job, const B
                            .warnings = {from.warnings().begin(), from.warnings().end()}};
   for (const std::string& name : settings.only_started) {
     if (std::ranges::count(settings.depends_on, name) > 0) continue;
-    building.refuse(from, "only_started",
-                    quote_input(name) + " is not in depends_on; expected it there too");
+    building.refuse(
+        from, "only_started",
+        quote_input(name) +
+            " is not in depends_on; expected every name in only_started to be in depends_on too");
   }
   if (!settings.time_zone.empty()) {
     const auto rule = zone_rule_of(settings.time_zone);
@@ -110,7 +113,8 @@ services::Terms build_service_settings(const Definition& from, bool job, const B
   if (!building.places.given(from, "backoff_max")) {
     settings.backoff_max = std::max(settings.backoff_max, settings.backoff);
   } else if (settings.backoff_max < settings.backoff) {
-    building.refuse(from, "backoff_max", "backoff_max is below backoff; expected at least backoff");
+    building.refuse(from, "backoff_max",
+                    "backoff_max is less than backoff; expected at least the value of backoff");
   }
   if (from.has_update()) {
     const scenario::Update& update = from.update();
@@ -172,7 +176,8 @@ void check_dependencies(Definitions left, const services::Stack& stack, const Bu
           found == left.end()
               ? "the file has no service or job " + quote_input(other) +
                     known_names(other, defined_names(left), "none")
-              : quote_input(other) + " has a schedule; expected a service, or a job without one");
+              : quote_input(other) +
+                    " has a schedule; expected a service, or a job without a schedule");
     }
   }
   const auto ordered = services::check_no_cycle(state);
@@ -193,9 +198,9 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
     building.refuse(from, "namespace", check_namespace(stack.space).error().message);
   }
   if (from.private_network() && stack.space.empty()) {
-    building.refuse(
-        from, "private_network",
-        "a private network belongs to a namespace; expected one, as in namespace: shop");
+    building.refuse(from, "private_network",
+                    "a private network belongs to a namespace; expected the key 'namespace', as in "
+                    "namespace: shop");
   }
   build_project(from, building, stack);
   std::uint64_t instances = 0;
@@ -270,17 +275,19 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
                         known_names(from.service(), defined_names(definitions), "none"));
   }
   if (from.has_instances() != (change.kind == Kind::Scale)) {
-    building.refuse(from, "instances", "expected instances if the kind is scale, and only then");
+    building.refuse(from, "instances",
+                    "expected the key 'instances' if and only if the kind is scale");
   }
   if (from.has_simulate() && change.kind != Kind::Restart) {
-    building.refuse(from, "simulate", "expected simulate only if the kind is update");
+    building.refuse(from, "simulate", "expected the key 'simulate' only if the kind is update");
   }
   if (from.has_version() && change.kind != Kind::Rollback) {
-    building.refuse(from, "version", "expected version only if the kind is rollback");
+    building.refuse(from, "version", "expected the key 'version' only if the kind is rollback");
   }
   const bool of_data = change.kind == Kind::DeleteData || change.kind == Kind::MoveData;
   if (from.has_index() && !of_data) {
-    building.refuse(from, "index", "expected index only if the kind is delete_data or move_data");
+    building.refuse(from, "index",
+                    "expected the key 'index' only if the kind is delete_data or move_data");
   }
   if (!from.to().empty() && change.kind != Kind::MoveData) {
     building.refuse(from, "to", "expected the key 'to' only if the kind is move_data");
@@ -398,8 +405,9 @@ std::optional<FrameworkSpec> build_services(const scenario::Scenario& from,
   for (const FrameworkSpec& other : within.frameworks) {
     if (other.name != spec.name) continue;
     building.refuse(from, "frameworks",
-                    "the framework " + quote_input(spec.name) +
-                        " already exists, and runs the services and jobs; expected another name");
+                    "the name " + quote_input(spec.name) +
+                        " is already used by the framework that runs the services and jobs; "
+                        "expected another name");
   }
   warn_of_absent_services(from, building);
   add_disk_for_data(from, building, within.cluster);

@@ -21,7 +21,8 @@ SlurmLimits build_slurm_limits(const scenario::SlurmLimits& from) {
 template <class Named>
 void add_slurm_name(const Named& from, const Building& building, std::set<std::string>& names) {
   if (names.insert(from.name()).second) return;
-  building.refuse(from, "name", quote_input(from.name()) + " is listed twice; expected it once");
+  building.refuse(from, "name",
+                  quote_input(from.name()) + " is listed twice; expected each name only once");
 }
 
 void build_slurm_accounts(const scenario::Slurm& from, const Building& building, SlurmPolicy& to) {
@@ -66,7 +67,7 @@ void build_slurm_qos(const scenario::Slurm& from, const Building& building, Slur
     add_slurm_name(one, building, partitions);
     if (!qos.contains(one.qos())) {
       building.refuse(one, "qos",
-                      "qos is " + quote_input(one.qos()) + "; expected one of slurm.qos");
+                      "qos is " + quote_input(one.qos()) + "; expected a QOS defined in slurm.qos");
     }
     to.partitions.push_back({one.name(), one.tier(), one.priority(), one.qos()});
   }
@@ -89,8 +90,9 @@ void build_slurm_reservations(const scenario::Scenario& from, const Scenario& wi
         return find_agent(agents, node).has_value();
       };
       if (named.contains(node) || std::ranges::any_of(within.cluster, has_it)) continue;
-      building.refuse(one, "nodes",
-                      "there is no node " + quote_input(node) + "; expected one of the cluster");
+      building.refuse(
+          one, "nodes",
+          "there is no node " + quote_input(node) + "; expected the name of a node in the cluster");
     }
     const Duration begin{one.from()};
     to.reservations.insert(
@@ -103,7 +105,7 @@ void build_slurm_reservations(const scenario::Scenario& from, const Scenario& wi
 // support, for an error message. Returns null if it supports the whole scenario.
 const char* unsupported_by_slurm(const Scenario& built) {
   if (built.frameworks.size() != 1 || built.frameworks[0].count != 1)
-    return "no framework or more than one; expected exactly one";
+    return "no framework or with several; expected exactly one framework";
   const FrameworkSpec& only = built.frameworks[0];
   if (!only.trace || only.trace->start == TraceLoad::Start::Apart)
     return "tasks that start separately; expected a trace with start: easy or fcfs";
@@ -113,7 +115,8 @@ const char* unsupported_by_slurm(const Scenario& built) {
       built.policy.preemption.enabled)
     return "quotas, teams or preemption; expected limits in slurm.accounts";
   for (const TraceJob& job : built.traces[only.trace->trace].jobs) {
-    if (job.priority) return "jobs with priorities; expected them in slurm.qos";
+    if (job.priority)
+      return "jobs that have their own priorities; expected priorities only in slurm.qos";
   }
   for (const placement::Rules& one : built.rules) {
     if (!one.affinity.empty() || !one.anti_affinity.empty() || !one.spread.empty() ||
@@ -121,7 +124,8 @@ const char* unsupported_by_slurm(const Scenario& built) {
       return "rules about other tasks; expected only rules about agents";
   }
   for (const AgentClass& agents : built.cluster) {
-    if (agents.terms.tasks_max) return "agents with tasks_max; expected none";
+    if (agents.terms.tasks_max)
+      return "agents that have tasks_max; expected agents without tasks_max";
   }
   return nullptr;
 }
@@ -131,7 +135,7 @@ const char* unsupported_by_slurm(const Scenario& built) {
 void build_slurm(const scenario::Scenario& from, const Building& building, Scenario& built) {
   if (!from.has_slurm()) return;
   if (const char* const what = unsupported_by_slurm(built)) {
-    return building.refuse(from, "slurm", std::string("slurm is given with ") + what);
+    return building.refuse(from, "slurm", std::string("slurm cannot be used with ") + what);
   }
   const scenario::Slurm& given = from.slurm();
   SlurmPolicy policy{.weight_age = given.weight_age(),

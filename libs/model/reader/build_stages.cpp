@@ -69,9 +69,9 @@ LoadedTrace load_stages(const scenario::Framework& from, const Building& buildin
     for (const std::string& other : stage.after()) {
       const auto found = numbers.find(other);
       if (found == numbers.end()) {
-        building.refuse(
-            stage, "after",
-            "there is no stage " + quote_input(other) + known_names(other, names, "one in stages"));
+        building.refuse(stage, "after",
+                        "there is no stage " + quote_input(other) +
+                            known_names(other, names, "a stage defined in 'stages'"));
         return trace;
       }
       job.after.push_back(found->second);

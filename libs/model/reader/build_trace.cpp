@@ -29,8 +29,9 @@ const TraceLabel* label_of(const scenario::TracePart::Select& from, const std::s
   building.refuse(
       from, field,
       fields.empty()
-          ? "the trace has no jobs to select from; expected a file in its field jobs"
-          : field + " is not for format " + format_of(*trace.source).name + "; expected " + fields);
+          ? "the trace has no jobs to select from; expected a file in the trace's key 'jobs'"
+          : field + " does not apply to format " + format_of(*trace.source).name + "; expected " +
+                fields);
   return nullptr;
 }
 
@@ -108,7 +109,8 @@ TraceLoad build_trace_load(const scenario::TracePart& from, const std::vector<Lo
         !from.trace().empty() ? "there is no trace " + quote_input(from.trace())
         : traces.empty()      ? "the scenario has no traces"
                               : "the scenario has several traces, and none is named";
-    building.refuse(from, "trace", what + known_names(from.trace(), names, "one in traces"));
+    building.refuse(from, "trace",
+                    what + known_names(from.trace(), names, "a trace defined in 'traces'"));
     return load;
   }
   load.trace = static_cast<std::uint32_t>(found - traces.begin());

@@ -62,9 +62,9 @@ Result<CostProfile> parse_cost_profile(std::string_view yaml, const std::string&
   expect_profile_map(*root, "the profile", {"costs", "machine", "method"}, findings);
   const YamlNode* const costs = root->find("costs");
   if (costs == nullptr) {
-    findings.refuse(
-        root->place,
-        "the profile has no key 'costs'; expected a file such as `meseta calibrate` writes");
+    findings.refuse(root->place,
+                    "the profile has no key 'costs'; expected a file in the format that `meseta "
+                    "calibrate` writes");
     return tl::unexpected(*findings.error());
   }
   expect_profile_map(*costs, "costs", types_with_costs(), findings);

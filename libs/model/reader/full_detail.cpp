@@ -51,13 +51,15 @@ std::optional<std::string> needs_full_detail(const Scenario& scenario) {
   }
   const CostSpec& costs = scenario.costs;
   if (costs.receive > Duration{} || !costs.handle.empty()) {
-    return "costs.receive and costs.handle apply to messages that are left out";
+    return "costs.receive and costs.handle apply to messages that are not simulated at this level "
+           "of detail";
   }
   if (!costs.master.empty() && costs.inbox_max < kLongestInbox) {
     return "costs.inbox_max causes lost updates, which are not resent";
   }
   if (scenario.policy.rate_limits != RateLimits{}) {
-    return "policy.rate_limits counts acknowledgements, which are left out";
+    return "policy.rate_limits counts acknowledgements, which are not simulated at this level of "
+           "detail";
   }
   for (const FrameworkSpec& framework : scenario.frameworks) {
     if (framework.runs_services()) return "services and jobs need the agents' checks and volumes";

@@ -30,8 +30,8 @@ void check_trace_fields(const scenario::Trace& from, const Building& building) {
       if (applies || !building.places.given(from, field)) continue;
       const bool file = field == "nodes" || field == "pods" || field == "jobs";
       building.refuse(from, field,
-                      std::string(field) + " is not for format " + own.name + "; expected " +
-                          (file ? own.files : "it only with a format such as " + other.name));
+                      std::string(field) + " does not apply to format " + own.name + "; expected " +
+                          (file ? own.files : "this key only with a format such as " + other.name));
     }
   }
   if (from.nodes().empty() && from.pods().empty() && from.jobs().empty()) {
@@ -58,7 +58,7 @@ void check_trace_size(const scenario::Trace& from, const TraceSpec& trace,
     if (trace.length && trace.jobs.front().submit == trace.jobs.back().submit) {
       return building.refuse(from, "length",
                              "all jobs are submitted at the same time, so a model has no arrival "
-                             "rate; expected no length");
+                             "rate; expected length to be omitted");
     }
     jobs =
         WorkloadModel::count_of(trace.jobs, {.scale_milli = from.scale(), .length = trace.length});
@@ -86,12 +86,12 @@ void check_trace_links(const scenario::Trace& from, std::vector<TraceJob>& jobs,
   if (model || from.end() == scenario::Trace::NEVER) {
     building.findings.warn(building.places.of(from, model ? "use" : "end"),
                            std::string("with ") + (model ? "use: model" : "end: never") +
-                               ", jobs do not wait for the jobs that the trace names");
+                               ", the job dependencies in the trace are ignored");
     for (TraceJob& job : jobs) unlink_job(job);
   } else if (scaled_count(links, from.scale()) > kJobLinksMax) {
     building.refuse(
         from, "scale",
-        "more than 20000000 pairs of jobs would wait for each other; expected a smaller scale");
+        "there would be more than 20000000 dependencies between jobs; expected a smaller scale");
   } else if (const auto chain = longest_chain(jobs); !chain) {
     building.refuse(from, "jobs", chain.error().message);
   } else if (from.scale() != 1000) {
@@ -117,7 +117,7 @@ LoadedTrace load_trace(const TraceSource& source) {
       std::none_of(recording.jobs.begin(), recording.jobs.end(), has_priority)) {
     source.building.refuse(
         from, "priorities",
-        std::string("no job of the trace has a priority; expected ") + format.priorities);
+        std::string("no job in the trace has a priority; expected ") + format.priorities);
   }
   for (std::string& warning : recording.warnings) source.building.findings.warn(std::move(warning));
   const bool never = from.end() == scenario::Trace::NEVER;

@@ -90,7 +90,7 @@ class MessageReader {
     findings_.refuse(entry.place,
                      "unknown key " + quote_input(entry.key) + " in " + name +
                          (elsewhere.empty() ? known_names(entry.key, keys_of(type), "no key")
-                                            : "; expected it as " + elsewhere));
+                                            : "; expected the key " + elsewhere));
   }
 
   void read_field(const YamlNode& node, Message& message, const FieldDescriptor& field) {

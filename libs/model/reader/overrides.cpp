@@ -204,7 +204,7 @@ Result<void> apply_overrides(YamlNode& root, const Sources& sources, std::size_t
     const auto index = static_cast<std::int32_t>(i);
     const std::size_t equals = text.find('=');
     if (text.size() > kOverrideBytesMax) {
-      findings.refuse({.override_index = index}, "there are " + std::to_string(text.size()) +
+      findings.refuse({.override_index = index}, "the override has " + std::to_string(text.size()) +
                                                      " bytes; expected at most " +
                                                      std::to_string(kOverrideBytesMax));
       break;

@@ -69,16 +69,17 @@ void warn_of_loan(const scenario::Policy::Quota& quota, const Scenario& built,
     const bool owner = framework.role == quota.role() || is_ancestor(quota.role(), framework.role);
     if (framework.count == 0 || (!owner && !framework.runs_services())) continue;
     if (asks_for_too_much(framework, built.policy)) {
-      return building.refuse(quota, "lend",
-                             "under a limit, the parallel jobs of framework " +
-                                 quote_input(framework.name) +
-                                 " would take back loans that they cannot use; expected start: "
-                                 "fcfs with offers: on_demand, or no limit");
+      return building.refuse(
+          quota, "lend",
+          "with a quota limit, the parallel jobs of framework " + quote_input(framework.name) +
+              " would take back loans that they cannot use; expected either `start: fcfs` with "
+              "`offers: on_demand`, or a quota without a limit");
     }
     if (!may_demand(framework)) {
       warn(" lends nothing while framework " + quote_input(framework.name) +
-           " takes offers, and no loan is taken back for that framework; that needs " +
-           (framework.on_demand ? "start: fcfs or apart" : "offers: on_demand"));
+           " accepts offers, and loans are never taken back for that framework; taking back loans "
+           "requires " +
+           (framework.on_demand ? "`start: fcfs` or `start: apart`" : "`offers: on_demand`"));
     }
     demanded = true;
   }
@@ -96,9 +97,9 @@ void warn_of_priorities(const scenario::Scenario& from, const Scenario& built,
     warn_of_high_priorities(given, *framework, built, building);
     if (preemption && framework->on_demand && !can_preempt(*framework)) {
       asked = true;
-      building.findings.warn(
-          building.places.of(given, "offers"),
-          "no task is preempted for jobs with start: easy; that needs start: fcfs or apart");
+      building.findings.warn(building.places.of(given, "offers"),
+                             "jobs with `start: easy` never preempt tasks; preemption requires "
+                             "`start: fcfs` or `start: apart`");
     }
     ++framework;
   }

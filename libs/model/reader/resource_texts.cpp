@@ -26,7 +26,7 @@ Result<void> check_resources(std::string_view text) {
   TRY(resources);
   if (resources->empty()) {
     return tl::unexpected(
-        at_column(1, "there are no resources; expected some such as cpus:16;mem:65536"));
+        at_column(1, "no resources are given; expected resources such as cpus:16;mem:65536"));
   }
   return {};
 }

@@ -31,7 +31,7 @@ void check_parallel_jobs(const scenario::Framework& from, const FrameworkSpec& f
     return building.refuse(
         from, "trace",
         "job " + quote_input(job.name) + " needs " + quote_input(job.resources) +
-            ", but parallel jobs have only cpus, mem, disk and cards; expected start: apart");
+            ", but parallel jobs can use only cpus, mem, disk and cards; expected start: apart");
   }
   if (!has_rules(built)) return;
   const JobRunner::Terms terms = job_terms(built, framework);
@@ -54,10 +54,10 @@ void warn_of_shared_sets(const scenario::Scenario& from, const Scenario& built,
     users[kind] += framework.count;
     if (users[kind] < 2) continue;
     building.findings.warn(building.places.of(from.frameworks(i), "service"),
-                           "several services have the rules " +
+                           "several services use the rule set " +
                                quote_input(built.rules[kind - 1].name) +
-                               " with every_agent, and an agent takes only one such task; expected "
-                               "a set of rules for each");
+                               " with every_agent, but an agent runs only one task per such rule "
+                               "set; expected a separate rule set for each service");
   }
 }
 

@@ -75,11 +75,11 @@ std::string text_description(scenario::Form form) {
     case scenario::PATH:
       return "a path";
     case scenario::LONG_TEXT:
-      return "a text of at most 32768 bytes, or of 131071 in a list";
+      return "a string of at most 32768 bytes (131071 bytes in a list)";
     case scenario::JSON:
       return "a map in the format of the Mesos flag";
     default:
-      return "a text of one line, at most 255 bytes";
+      return "a single-line string of at most 255 bytes";
   }
 }
 

@@ -87,7 +87,7 @@ Result<services::Stack> parse_stack(const ServicesFile& file, std::vector<std::s
   if (!findings.any()) read_message(*root, message, places, findings);
   if (findings.any()) return tl::unexpected(*findings.error());
   if (message.services().empty() && message.jobs().empty() && !file.allows_no_services) {
-    return refuse(file.name + ": no services and no jobs; expected for example " +
+    return refuse(file.name + ": the file has no services or jobs; expected at least one, as in " +
                   "`services: [{name: web, image: nginx}]`");
   }
   const bool has_none = file.namespace_name.empty() && message.namespace_().empty();

@@ -114,13 +114,13 @@ void expand_command(YamlEntry& command, bool of_companion, Findings& findings) {
   YamlNode& list = command.value;
   if (list.items.empty() || list.items.front().text.empty()) {
     return findings.refuse(list.place,
-                           "command has no first word; expected a list such as [sleep, 60]");
+                           "command does not name a program; expected a list such as [sleep, 60]");
   }
   std::string line;
   for (const YamlNode& word : list.items) {
     if (word.kind != YamlNode::Kind::Scalar) {
       return findings.refuse(word.place,
-                             "a word of command is " + describe(word) + "; expected a text");
+                             "an item of command is " + describe(word) + "; expected a string");
     }
     line += (line.empty() ? "" : " ") + shell_word(word.text);
   }

@@ -120,9 +120,9 @@ void drop_swf_jobs(const TraceSource& source, SwfLog& log, bool (*is_dropped)(co
   const auto dropped = std::erase_if(log.jobs, is_dropped);
   const std::string path = source.path_of(source.from.jobs());
   if (log.jobs.empty()) {
-    source.building.refuse(
-        source.from, "jobs",
-        path + " has only jobs that " + which + such + "; expected one that ran, or end: never");
+    source.building.refuse(source.from, "jobs",
+                           path + " has only jobs that " + which + such +
+                               "; expected at least one job that ran, or end: never");
   }
   log.warnings.push_back(path + ": left out jobs that " + which + ": " + std::to_string(dropped) +
                          such);

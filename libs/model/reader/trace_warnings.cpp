@@ -22,10 +22,11 @@ void warn_of_processors(const LoadedTrace& trace, const Scenario& built, const B
   const auto wider = std::count_if(trace.spec.jobs.begin(), trace.spec.jobs.end(),
                                    [&](const TraceJob& job) { return job.tasks > present; });
   if (wider == 0) return;
-  building.findings.warn(building.places.of(*trace.source, "jobs"),
-                         "MaxProcs of the log is " + std::to_string(trace.processors) +
-                             ", but the cluster has " + std::to_string(present) +
-                             " processors; jobs that need more: " + std::to_string(wider));
+  building.findings.warn(
+      building.places.of(*trace.source, "jobs"),
+      "the log's MaxProcs is " + std::to_string(trace.processors) + ", but the cluster has " +
+          std::to_string(present) +
+          " processors; number of jobs that need more processors: " + std::to_string(wider));
 }
 
 void warn_of_unselected(const LoadedTrace& trace, std::size_t index, const Scenario& built,

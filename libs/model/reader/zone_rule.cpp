@@ -53,15 +53,17 @@ Result<std::string> zone_rule_of(const std::string& name) {
   const std::string folder = "/usr/share/zoneinfo/";
   auto file = DiskFiles().read(folder + name);
   if (!file || !file->starts_with("TZif") || !file->ends_with('\n')) {
-    return refuse(DiskFiles().read(folder + "UTC")
-                      ? "there is no such zone; expected a name such as Europe/Madrid"
-                      : "the machine that reads the file has no time zones; install tzdata there");
+    return refuse(
+        DiskFiles().read(folder + "UTC")
+            ? "there is no such zone; expected a name such as Europe/Madrid"
+            : "the machine that reads the file has no time zone database; install tzdata there");
   }
   file->pop_back();
   std::string rule = file->substr(file->rfind('\n') + 1);
   if (rule.empty() || !services::TimeZone::parse(rule) || has_irregular_changes(*file)) {
     return refuse(
-        "its clock changes do not follow a yearly rule; expected another zone, such as Etc/GMT-1");
+        "this zone's clock changes do not follow a yearly rule; expected another zone, such as "
+        "Etc/GMT-1");
   }
   return rule;
 }

@@ -59,8 +59,8 @@ std::vector<AccountTable> account_tables(const Summary& summary) {
 
 std::string replay_sentence(const ReplayError& replay) {
   return "Without changes, the replay has a mean wait of " + to_text(replay.simulated) +
-         ", and the recorded one is " + to_text(replay.recorded) + ". Its error is " +
-         to_text(replay.error) + ".";
+         ", and the recorded mean wait is " + to_text(replay.recorded) +
+         ". The replay's error is " + to_text(replay.error) + ".";
 }
 
 std::string replay_error_suffix(const ReplayError& replay) {

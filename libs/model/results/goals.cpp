@@ -185,9 +185,9 @@ std::string unmeasured_reason(const Goal& goal, const Outage& outage) {
            "service after 'for'";
   }
   if (is_about_outages(goal)) {
-    return "no desired task count was set for that period; a service sets it with `instances`, and "
-           "a C++ policy with meseta::WantsTasks; the paths for an external command begin with "
-           "'external.'";
+    return "no desired task count was set for that period; a service sets the count with "
+           "`instances`, and a C++ policy sets it with meseta::WantsTasks; goal paths for an "
+           "external command begin with 'external.'";
   }
   constexpr std::array<std::pair<std::string_view, const char*>, 6> kCauses{{
       {"failover.", "no failover was completed"},
@@ -229,7 +229,7 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
   const Token op = tokens.next();
   const Token value = tokens.next();
   if (path.text.empty()) {
-    return problem(path, "the goal is empty; expected one such as tasks.lost == 0");
+    return problem(path, "the goal is empty; expected a goal such as tasks.lost == 0");
   }
   auto goal = parse_scope(tokens, frameworks);
   if (!goal) return goal;
@@ -240,7 +240,7 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
     for (NamedMeasure& named : measures(ExternalFigures{})) known.push_back(std::move(named));
   }
   if (of_framework && path.text.starts_with("money.")) {
-    return problem(path, "money is counted by role; expected money.roles.ROLE, without 'for'");
+    return problem(path, "costs are tracked per role; expected money.roles.ROLE, without 'for'");
   }
   const auto measure = find(known, path.text.starts_with(kRoleMoney) ? "money.total" : path.text);
   if (!measure) {
@@ -250,11 +250,12 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
                                     : "tasks.lost";
     return problem(
         path, what + quote_input(path.text) + "; " +
-                  suggestion_for(path.text, paths_of(known), "expected one such as " + example));
+                  suggestion_for(path.text, paths_of(known), "expected a path such as " + example));
   }
   if (goal->partial() && !supports_period(path.text)) {
-    return problem(path, quote_input(path.text) +
-                             " is known only for the whole run; expected no 'from' and no 'to'");
+    return problem(
+        path, quote_input(path.text) +
+                  " is measured only over the whole run; expected a goal without 'from' or 'to'");
   }
   const auto found_op = find_op(op.text);
   if (!found_op) {
@@ -326,7 +327,7 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
     if (is_short && outage.wanted_unknown && is_about_outages(goal) &&
         service.name != goal.framework)
       return {goal.expr, *measure, false,
-              service.name + " has `instances: all`, and not all of them run"};
+              service.name + " has `instances: all`, and not all of its instances are running"};
   }
   GoalResult result = compare(goal, *measure);
   if (!measure->present) result.why_unmeasured = unmeasured_reason(goal, outage);

@@ -74,11 +74,11 @@ std::string heading(const Summary& summary, std::string_view date, const SystemN
 std::string never_placed(const TaskCounts& tasks, const SystemNouns& nouns) {
   return with_separators(tasks.pending + tasks.withdrawn) + " of " +
          with_separators(tasks.submitted) + " " + nouns.task +
-         "s; their wait is counted up to the end";
+         "s; their wait counts until the end of the run";
 }
 
 std::string outage_text(const Outage& outage) {
-  return "longest " + to_text(outage.longest) + ", until all ran again " +
+  return "longest " + to_text(outage.longest) + ", time to full recovery " +
          to_text(outage.recovery) + ", " +
          meseta::to_text(Measure::thousandths(outage.seconds_milli)) + " instance seconds";
 }
@@ -272,7 +272,7 @@ std::string notes(const Summary& summary, std::size_t rows_max) {
     text += "  The master removed " + framework.name + ": " + framework.removed + "\n";
   }
   if (removed > rows_max) {
-    text += "  It removed " + plural(removed - rows_max, "other framework") + ".\n";
+    text += "  The master also removed " + plural(removed - rows_max, "other framework") + ".\n";
   }
   return text.empty() ? text : text + "\n";
 }

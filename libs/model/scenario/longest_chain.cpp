@@ -39,7 +39,7 @@ Result<LongestChain> longest_chain(const JobGraph& graph) {
   const services::GraphWalk walk = walk_jobs(graph);
   if (!walk.cycle.empty()) {
     return refuse("there is a cycle: " + job_cycle_text(graph, walk.cycle) +
-                  "; expected an order in which all can start");
+                  "; expected an order in which all jobs can start");
   }
   constexpr std::uint32_t kNone = UINT32_MAX;
   std::vector<std::uint32_t> before(graph.nodes.size(), kNone);

@@ -42,14 +42,14 @@ const char* pin_job(const TraceJob& job, RemainingCapacity& capacity) {
   if (job.submit > Duration{}) return "they are submitted after the start";
   if (job.cards > 0 && !job.models.empty() &&
       !std::binary_search(job.models.begin(), job.models.end(), capacity.agent_class->gpu_model)) {
-    return "it has a different GPU model";
+    return "the agent has a different GPU model";
   }
   const std::array<std::int64_t, 4> needs{job.cpus_milli, job.mem_mib * 1000, job.disk_mib * 1000,
                                           std::int64_t{job.cards} * job.card_milli};
   bool fits = job.cards <= capacity.cards;
   for (std::size_t i = 0; i < needs.size(); ++i)
     fits = fits && needs[i] * job.tasks <= capacity.left[i];
-  if (!fits) return "it lacks free capacity";
+  if (!fits) return "the agent lacks free capacity";
   for (std::size_t i = 0; i < needs.size(); ++i) capacity.left[i] -= needs[i] * job.tasks;
   return nullptr;
 }
@@ -95,10 +95,10 @@ PinnedJobs pinned_jobs(const Scenario& scenario) {
       tasks += job.tasks;
     }
     for (const auto& [why, cases] : refused) {
-      pinned.warnings.push_back("trace " + quote_input(trace.name) +
-                                ": in a run, tasks wait instead of starting on their agent, as " +
-                                why + ": " + std::to_string(cases.first) + ", such as " +
-                                cases.second);
+      pinned.warnings.push_back(
+          "trace " + quote_input(trace.name) +
+          ": in a run, tasks wait instead of starting on their agent, because " + why + ": " +
+          std::to_string(cases.first) + ", such as " + cases.second);
     }
   }
   return pinned;

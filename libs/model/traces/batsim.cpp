@@ -40,7 +40,7 @@ class BatsimReader {
     }
     if (recording_.jobs.empty()) {
       json_.refuse_at(bytes_,
-                      "the workload has no jobs; expected an array 'jobs' with at least one");
+                      "the workload has no jobs; expected a 'jobs' array with at least one job");
     }
     if (json_.error()) return tl::unexpected(*json_.error());
     communicating_.report(file_, "communication time is ignored; profiles with communication",

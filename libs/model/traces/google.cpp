@@ -208,8 +208,8 @@ Result<Recording> read_google_instances(std::string_view bytes, std::string_view
   Recording recording = instances.finish(file);
   if (!recording.jobs.empty()) return recording;
   return refuse(std::string(file) +
-                ":1: no instance outside an alloc set has a resource_request; expected the table "
-                "instance_events with at least one");
+                ":1: no instance outside an alloc set has a resource_request; expected an "
+                "instance_events table with at least one such instance");
 }
 
 Result<std::vector<TraceNode>> read_google_machines(std::string_view bytes, std::string_view file,
@@ -232,9 +232,9 @@ Result<std::vector<TraceNode>> read_google_machines(std::string_view bytes, std:
     nodes.push_back(std::move(node));
   }
   if (!nodes.empty()) return nodes;
-  return refuse(
-      std::string(file) +
-      ":1: no machine has a capacity; expected the table machine_events with at least one");
+  return refuse(std::string(file) +
+                ":1: no machine has a capacity; expected a machine_events table with at least one "
+                "such machine");
 }
 
 }  // namespace meseta

@@ -34,7 +34,7 @@ Result<void> link_by_names(std::span<TraceJob> jobs, std::span<const NamedLink> 
   warnings.push_back(
       std::string(file) + ": dependencies on jobs that are not in the trace are ignored: " +
       std::to_string(missing.size()) + ", such as " + quote_input(jobs[missing[0]->job].name) +
-      " for " + quote_input(missing[0]->after));
+      ", which depends on " + quote_input(missing[0]->after));
   return {};
 }
 

@@ -75,7 +75,7 @@ TraceNode read_node(const Csv& csv, CsvFields& fields) {
     node.model = fields.name(Model);
   } else if (!csv.blank(Model)) {
     fields.refuse(Model, "is " + quote_input(csv.field(Model)) +
-                             " for a node without GPUs; expected nothing");
+                             " for a node without GPUs; expected an empty field");
   }
   return node;
 }
@@ -160,7 +160,7 @@ OpenbPod read_pod(const Csv& csv, CsvFields& fields, const PodRules& rules) {
   pod.gpu_spec = read_models(csv, fields);
   if (!with_gpu && !pod.gpu_spec.empty()) {
     fields.refuse(GpuSpec, "is " + quote_input(csv.field(GpuSpec)) +
-                               " for a pod without GPUs; expected nothing");
+                               " for a pod without GPUs; expected an empty field");
   }
   if (csv.has(Qos)) pod.qos = fields.name(Qos);
   if (rules.use.end || !csv.blank(Phase)) pod.phase = read_phase(csv, fields);
@@ -191,7 +191,8 @@ Result<std::vector<T>> read_rows(std::string_view bytes, std::string_view file,
   if (warnings != nullptr) *warnings = csv->warnings();
   // Never skip a bad row in a list of nodes, because a missing node would change every result.
   TRY(bad.check_skippable(rows.size(), std::is_same_v<T, TraceNode> ? nullptr : warnings));
-  if (rows.empty()) return csv->refuse_row("no row follows the header; expected at least one");
+  if (rows.empty())
+    return csv->refuse_row("there are no rows after the header; expected at least one");
   return rows;
 }
 

@@ -173,7 +173,7 @@ Result<std::vector<TraceNode>> read_philly_machine_table(std::string_view bytes,
     const auto more = csv->next();
     TRY(more);
     if (!*more && nodes.empty()) {
-      return csv->refuse_row("no row follows the header; expected at least one");
+      return csv->refuse_row("there are no rows after the header; expected at least one");
     }
     if (!*more && warnings != nullptr) *warnings = csv->warnings();
     if (!*more) return nodes;

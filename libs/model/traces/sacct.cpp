@@ -65,7 +65,8 @@ Result<void> SacctLog::add(std::string_view bytes, std::string_view file) {
   if (read->unreadable > read->rows.size()) return refuse(read->first_error);
   if (read->rows.empty()) {
     return refuse(std::string(file) +
-                  ":1: there is no job; expected `sacct --allusers` with an earlier --starttime");
+                  ":1: there are no jobs; expected the output of `sacct --allusers` with an "
+                  "earlier --starttime");
   }
   if (read->unreadable > 0) {
     note("left out rows that cannot be read", read->first_error, true, read->unreadable);
@@ -73,7 +74,8 @@ Result<void> SacctLog::add(std::string_view bytes, std::string_view file) {
   if (read->lacks_seconds)
     note("times without seconds make waits inexact", read->rows[0].id, false, read->rows.size());
   if (!read->has_constraints) {
-    note("without Constraints, jobs need no features", read->rows[0].id, true, read->rows.size());
+    note("without the Constraints column, jobs are assumed to need no node features",
+         read->rows[0].id, true, read->rows.size());
   }
   std::move(read->rows.begin(), read->rows.end(), std::back_inserter(rows_));
   std::string_view cluster;
@@ -82,7 +84,7 @@ Result<void> SacctLog::add(std::string_view bytes, std::string_view file) {
     if (row.cluster.empty() || row.cluster == cluster) continue;
     return refuse(std::string(file) + ":1: there are jobs from the clusters " +
                   quote_input(cluster) + " and " + quote_input(row.cluster) +
-                  "; expected `sacct --clusters` with one cluster");
+                  "; expected the output of `sacct --clusters` for a single cluster");
   }
   return {};
 }
@@ -125,8 +127,11 @@ TraceJob SacctLog::job_of(const SacctRow& row, std::int64_t first, std::int64_t 
   job.recorded_wait = seconds(start - queued_at(row));
   job.duration = seconds(row.elapsed.value_or(std::max(row.end.value_or(last), start) - start));
   if (!row.end) note("jobs that are still running end when the log ends", row.id, true);
-  if (!row.eligible) note("without Eligible, holds and dependencies count as waits", row.id, false);
-  if (!row.has_tres) note("without AllocTRES, memory and GPUs can be missing", row.id, true);
+  if (!row.eligible)
+    note("without the Eligible column, holds and dependencies count as waiting time", row.id,
+         false);
+  if (!row.has_tres)
+    note("without the AllocTRES column, memory and GPUs may be missing", row.id, true);
   if (row.has_other_resources)
     note("left out licenses and generic resources other than GPUs", row.id, true);
   if (tasks > 1 && !has_equal_nodes(row)) {
@@ -154,7 +159,7 @@ Result<std::vector<SacctJob>> SacctLog::finish() {
                    [](auto& a, auto& b) { return queued_at(a) < queued_at(b); });
   const std::int64_t first = queued_at(rows_.front());
   if (std::max(last, queued_at(rows_.back())) - first > kTraceSecondsMax) {
-    return refuse("the jobs cover more than ten years; expected a shorter time");
+    return refuse("the jobs cover more than ten years; expected a shorter period");
   }
   period_ = {first, last};
   std::vector<SacctJob> jobs;

@@ -41,7 +41,8 @@ class SacctValues {
     read_plain_amounts();
     read_tres(ReqTres);
     if (row_.start) read_tres(AllocTres);
-    if (row_.start && row_.cpus == 0) fail(AllocTres, "the job's CPUs there, or in NCPUS");
+    if (row_.start && row_.cpus == 0)
+      fail(AllocTres, "the job's CPU count in this column or in NCPUS");
     if (error_) return tl::unexpected(*error_);
     return std::move(row_);
   }
@@ -81,8 +82,8 @@ class SacctValues {
     if (found) return found;
     const bool unclear =
         fields_.dates == DateOrder::Unknown && saved_time(text(column), DateOrder::DayFirst);
-    fail(column, unclear ? "a time such as 2030-01-31T22:00:00, as no date of the file shows "
-                           "whether the day or the month is first"
+    fail(column, unclear ? "a time such as 2030-01-31T22:00:00, because no date in the file shows "
+                           "whether the day or the month comes first"
                          : "a time such as 2030-01-31T22:00:00, or seconds since 1970");
     return 0;
   }

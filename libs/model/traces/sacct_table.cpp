@@ -39,7 +39,7 @@ class SacctTable {
     if (!has({Submit}) || !has({Start}) || !has({End, Elapsed, ElapsedRaw}) ||
         !has({AllocTres, ReqTres, AllocCpus, NCpus, ReqCpus})) {
       return rows_.refuse_row(
-          "a column is missing; expected at least those of `sacct -P -o "
+          "a column is missing; expected at least the columns of `sacct -P -o "
           "JobID,Submit,Start,End,AllocTRES`");
     }
     result_.has_constraints = has({Constraints});

@@ -179,13 +179,13 @@ class LogReader {
     warn(titles_, "the text above the jobs is left out; fields are read by their position");
     TRY(bad.check_skippable(log_.jobs.size(), strict ? nullptr : &log_.warnings));
     if (log_.jobs.empty()) {
-      return refuse(file_ + ":1: the log has no jobs; expected a row of 18 numbers for each");
+      return refuse(file_ + ":1: the log has no jobs; expected one row of 18 numbers per job");
     }
     TRY(set_start());
     std::stable_sort(log_.jobs.begin(), log_.jobs.end(), [](const SwfJob& a, const SwfJob& b) {
       return std::tie(a.submit, a.submit_fraction) < std::tie(b.submit, b.submit_fraction);
     });
-    warn(long_rows_, "the row has more than 18 fields; those after them are ignored");
+    warn(long_rows_, "the row has more than 18 fields; the extra fields are ignored");
     warn(exit_codes_, "status " + exit_codes_.example +
                           " is not defined by the format; the job counts as failed");
     warn(sizeless_, "the job has no processor count; it gets one processor");
@@ -348,8 +348,8 @@ class LogReader {
     for (SwfJob& job : log_.jobs) {
       if (job.submit - start > kTraceSecondsMax) {
         return refuse(file_ + ":" + std::to_string(seen_.at(job.number).row) +
-                      ": submit time is more than ten years after the start of the log; "
-                      "expected an earlier one");
+                      ": submit time is more than ten years after the start of the log; expected "
+                      "an earlier time");
       }
       job.submit = std::max<std::int64_t>(job.submit - start, 0);
     }

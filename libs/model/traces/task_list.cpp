@@ -85,15 +85,14 @@ class TaskRow {
                       whole(Billing)};
     job.think = time(Think).value_or(Duration{});
     if (job.think > Duration{} && csv_.field(After).empty())
-      fields_.refuse(Think, "is given without after; expected both");
+      fields_.refuse(Think, "is given without 'after'; expected both columns");
     return job;
   }
 
   void add_links(std::uint32_t job, std::vector<NamedLink>& links) {
     std::string_view rest = csv_.field(After);
     if (!csv_.blank(After) && !csv_.field(Agent).empty()) {
-      fields_.refuse(After,
-                     "is given for a task that runs on an agent; expected only one of the two");
+      fields_.refuse(After, "is given together with 'agent'; expected only one of the two");
     }
     while (!rest.empty()) {
       const std::size_t bar = std::min(rest.find('|'), rest.size());
@@ -149,7 +148,7 @@ class TaskRow {
       fields_.refuse(
           Further,
           "is " + quote_input(given) +
-              "; expected amounts up to 1000000000 without roles and gpus, as in 'fpga:1'");
+              "; expected amounts up to 1000000000, with no roles and no gpus, as in 'fpga:1'");
     }
     return std::string(given);
   }
@@ -232,7 +231,7 @@ Result<TaskList> read_task_rows(std::string_view bytes, std::string_view file, b
     if (row.error()) return tl::unexpected(*row.error());
   }
   if (list.jobs.empty()) {
-    return csv->refuse_row("no row follows the header; expected at least one");
+    return csv->refuse_row("there are no rows after the header; expected at least one");
   }
   list.warnings = csv->warnings();
   for (std::size_t column = 0; column < columns.size(); ++column) {

@@ -45,7 +45,7 @@ class UsageLines {
  private:
   void begin(const JsonPart& line) {
     if (count(line, "version") != kUsageVersion) {
-      json_.refuse_member(line, "version", "1, or a later release of Meseta to read it");
+      json_.refuse_member(line, "version", "1; other versions require a later release of Meseta");
     }
     files_.push_back({.name = std::string(name_),
                       .cluster = std::string(line["cluster"].text),

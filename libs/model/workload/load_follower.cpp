@@ -298,7 +298,7 @@ std::vector<Reconcile::Claim> LoadFollower::claims() const {
 }
 
 std::string LoadFollower::unsettled() const {
-  return waits_ ? "its tasks wait for free capacity" : "";
+  return waits_ ? "its tasks are waiting for free capacity" : "";
 }
 
 }  // namespace meseta

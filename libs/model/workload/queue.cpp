@@ -93,7 +93,7 @@ void Runner::show_first(std::uint32_t demand) {
 std::string Runner::unsettled() const {
   return waiting_ == 0 || refused_
              ? ""
-             : std::to_string(waiting_) + " of its tasks wait for free capacity";
+             : std::to_string(waiting_) + " of its tasks are waiting for free capacity";
 }
 
 void Runner::report_wait(std::uint32_t task, bool launched) {

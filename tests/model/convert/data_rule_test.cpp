@@ -232,8 +232,8 @@ TEST_F(DataRuleTest, TheLedgerNoticesARenamedServiceOnAnEmptyVolumeOfWhichUpWarn
   shop_.services[0].name = "postgres";
   EXPECT_EQ(up(shop_, released_), "postgres.0 at /db shows other data than rows had");
   EXPECT_EQ(outcome_.left_behind,
-            std::vector<std::string>{"'postgres' gets an empty volume at /db, while the file does "
-                                     "not name the data 'rows' of 'db', which stays on one"});
+            std::vector<std::string>{"'postgres' gets an empty volume at /db, and the file does "
+                                     "not mention the data 'rows' of 'db', which stays on one"});
 }
 
 TEST_F(DataRuleTest, ARenamedServiceGetsTheVolumesAndItsOldNameGetsNewOnes) {
@@ -265,7 +265,7 @@ TEST_F(DataRuleTest, ANewServiceMountsDataThatWereDeployedApartIfTheyAreOnOneMac
 TEST_F(DataRuleTest, AnotherProjectIsRefusedUnlessItTakesOver) {
   ASSERT_EQ(up(shop_, {.login = "shop"}), "");
   EXPECT_TRUE(has(up(wiki_, {.login = "shop"}),
-                  "belongs to the project 'shop', and this file is the project 'wiki'"));
+                  "belongs to the project 'shop', but this file defines the project 'wiki'"));
   EXPECT_EQ(world_.up(wiki_, {.login = "shop", .overrides = {"project.take_over=true"}}).refusal,
             "");
   EXPECT_EQ(service("app").project.name, "wiki");
@@ -278,7 +278,7 @@ TEST_F(DataRuleTest, AnOlderDeploymentRefusesAFileThatDoesNotMatchIt) {
       has(up(wiki_, {.login = "shop"}), "'db' has different volumes from those in the file"));
   wiki_.services = {{1, "db", {{"rows", "/db"}}}, {2, "web"}};
   EXPECT_TRUE(
-      has(up(wiki_, {.login = "shop"}), "'db' runs beside 'app', which is not in the file"));
+      has(up(wiki_, {.login = "shop"}), "'db' runs alongside 'app', which is not in the file"));
   EXPECT_EQ(up(shop_, {.login = "shop"}), "");
   EXPECT_TRUE(outcome_.restarted.empty());
 }
@@ -390,7 +390,8 @@ TEST_F(DataRuleTest, ANewMountDoesNotHideAPartOfAFolderUnnoticed) {
   EXPECT_TRUE(has(up(shop_), "mount ./uploads itself"));
   shop_.services[1].mounts.back() = {"new", "/uploads/new"};
   ASSERT_EQ(up(shop_), "");
-  EXPECT_TRUE(has(outcome_.left_behind.at(0), "hides the files that its volume at /uploads has"));
+  EXPECT_TRUE(
+      has(outcome_.left_behind.at(0), "hides the files at that path in its volume at /uploads"));
 }
 
 TEST_F(DataRuleTest, AMountDoesNotMoveToAnOuterOrInnerFolderUnnoticed) {

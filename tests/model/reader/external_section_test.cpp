@@ -82,8 +82,9 @@ TEST(ExternalSection, AnInvalidFaultIsRefusedAtItsPlace) {
       {"{number: 0, kind: lose_call, after: KILL}", "5:14: number is '0'"},
       {"{after: KILL, kind: rescind_offer}", "5:13: after is 'KILL'; expected ACCEPT"},
       {"{after: 5s, kind: new_leader}", "5:13: after is '5s'; expected one of SUBSCRIBE"},
-      {"{agents: a, kind: new_leader, at: 1s}", "5:14: a fault of kind 'new_leader' has no target"},
-      {"{agents: b, kind: lose, at: 1s}", "5:14: there are no agents 'b'"},
+      {"{agents: a, kind: new_leader, at: 1s}",
+       "5:14: a fault of kind 'new_leader' takes no target"},
+      {"{agents: b, kind: lose, at: 1s}", "5:14: no agents match 'b'"},
       {"{kind: lose, at: 1s}", "5:5: the fault has no target"},
       {"{agents: its, kind: store_down, at: 1s}", "5:14: a fault of kind 'store_down' has no"},
       {"{for: 1s, kind: reboot, agents: its, at: 1s}", "5:11: a fault of kind 'reboot' ends"},
@@ -98,7 +99,8 @@ TEST(ExternalSection, AnInvalidRuleIsRefusedAtItsPlace) {
   expect_error(with_item("tasks", "{name: '*web'}"), "5:12: name is '*web' (");
   expect_error(with_item("tasks", "{name: ''}"), "5:12: name is ");
   expect_error(with_item("tasks", "{label: '.{1000}'}"), "5:13: label is ");
-  expect_error(with_item("tasks", "{unhealthy_after: 1s}"), "5:23: no task turns unhealthy");
+  expect_error(with_item("tasks", "{unhealthy_after: 1s}"),
+               "5:23: unhealthy_after has no effect without the key 'unhealthy'");
 }
 
 TEST(ExternalSection, RulesThatWouldMatchNothingGetAWarning) {

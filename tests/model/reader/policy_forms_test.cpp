@@ -62,7 +62,7 @@ TEST(PolicyForms, AclsThatMesosHasRemovedHaveNoEffectAndAWarning) {
   ASSERT_TRUE(made) << made.error().message;
   EXPECT_EQ(made->policy.acls, (Acls{.permissive = false}));
   const std::string place = "s.yaml:5:9: acls.";
-  const std::string why = ": removed from Mesos and without effect; expected ";
+  const std::string why = ": this field was removed from Mesos and has no effect; expected ";
   EXPECT_THAT(warnings, ::testing::ElementsAre(place + "get_weights" + why + "view_roles",
                                                place + "set_quotas" + why + "update_quotas"));
 }

@@ -56,7 +56,7 @@ TEST(Refusals, WhatIsNoYaml) {
 
 TEST(Refusals, WhatIsYamlButNotStrict) {
   EXPECT_EQ(refusal("name: s\nname: t\n"),
-            "dir/s.yaml:2:1: key 'name' is given twice, first in line 1; expected each key once");
+            "dir/s.yaml:2:1: key 'name' is given twice, first on line 1; expected each key once");
   EXPECT_EQ(refusal("name: !!str s\n"),
             "dir/s.yaml:1:7: YAML tags such as 'tag:yaml.org,2002:str' are not supported; expected "
             "only the value");
@@ -104,8 +104,9 @@ TEST(Refusals, WhatHasTheWrongType) {
             "dir/s.yaml:4:21: there is no allocator 'lottery'; expected one of drf, random, a "
             "FILE.lua, or "
             "a module that --modules loads");
-  EXPECT_EQ(refusal_after_head("goals: [{a: b}]\n"),
-            "dir/s.yaml:4:9: goals[0] is a map; expected a text of one line, at most 255 bytes");
+  EXPECT_EQ(
+      refusal_after_head("goals: [{a: b}]\n"),
+      "dir/s.yaml:4:9: goals[0] is a map; expected a single-line string of at most 255 bytes");
 }
 
 TEST(Refusals, WhatNoOfferOrQuotaCanBe) {
@@ -185,11 +186,12 @@ TEST(Refusals, ACluster) {
             "dir/s.yaml:3:3: the cluster has 1200000 agents; expected at most 1000000");
   EXPECT_EQ(refusal("name: s\ncluster:\n  - {name: a, count: 1, resources: cpus:1}\n  - {count: 1, "
                     "name: a, resources: cpus:1}\n"),
-            "dir/s.yaml:4:22: two classes of agents have the name 'a'; expected unique names");
+            "dir/s.yaml:4:22: two agent classes have the name 'a'; expected unique names");
   EXPECT_EQ(refusal("name: s\ncluster: [{name: a, count: 1, resources: cpus:1, devices: T4}]\n"),
-            "dir/s.yaml:2:59: the agents have no GPUs; expected them in resources, such as gpus:4");
+            "dir/s.yaml:2:59: the agents have no GPUs; expected gpus in resources, such as gpus:4");
   EXPECT_EQ(refusal("name: s\ncluster: [{name: a, count: 1, resources: gpus:0.5}]\n"),
-            "dir/s.yaml:2:42: agents have whole GPU cards; expected an integer such as gpus:8");
+            "dir/s.yaml:2:42: an agent must have a whole number of GPU cards; expected an integer "
+            "such as gpus:8");
 }
 
 TEST(Refusals, ResourcesPointIntoTheirText) {
@@ -200,7 +202,7 @@ TEST(Refusals, ResourcesPointIntoTheirText) {
       refusal("name: s\ncluster: [{name: a, count: 1, resources: \"cpus:x\"}]\n").substr(0, 16),
       "dir/s.yaml:2:48:");
   EXPECT_EQ(refusal("name: s\ncluster: [{name: a, count: 1, resources: ;}]\n"),
-            "dir/s.yaml:2:42: resources is ';': there are no resources; expected some such as "
+            "dir/s.yaml:2:42: resources is ';': no resources are given; expected resources such as "
             "cpus:16;mem:65536");
   EXPECT_EQ(
       refusal_after_head("policy: {min_allocatable_resources: \"cpus:1|mem:x\"}\n").substr(0, 68),
@@ -241,11 +243,11 @@ TEST(Refusals, Frameworks) {
   EXPECT_EQ(refusal_of_load("service: {instances: 1, task: {resources: cpus:1, models: [T4]}}"),
             "dir/s.yaml:4:82: models is given without cards; expected both");
   EXPECT_EQ(refusal_of_load("service: {instances: 1, task: {resources: cpus:1}, lifetime: 0s}"),
-            "dir/s.yaml:4:85: lifetime is always 0s; expected a longer one");
+            "dir/s.yaml:4:85: lifetime is always 0s; expected a longer lifetime");
   EXPECT_EQ(refusal_of_load("batch: {tasks: 1000000, task: {resources: cpus:1}, arrivals: {every: "
                             "1h}, duration: 1s}"),
             "dir/s.yaml:4:93: the last of 1000000 tasks would arrive after more than ten years; "
-            "expected a shorter time between them");
+            "expected a shorter interval between arrivals");
   EXPECT_EQ(refusal_of_load("batch: {tasks: 1, task: {resources: cpus:1}, arrivals: {every: 1h, "
                             "within: 1h}, duration: 1s}"),
             "dir/s.yaml:4:79: arrivals has 2 keys; expected exactly one of at_once, every, "
@@ -272,7 +274,8 @@ TEST(Refusals, Distributions) {
   };
   const std::string of_these = " of fixed, min with max, exponential, lognormal, empirical";
   EXPECT_EQ(of("{}"), "dir/s.yaml:4:20: the distribution is empty; expected one" + of_these);
-  EXPECT_EQ(of("{min: 1s}"), "dir/s.yaml:4:26: min is given alone; expected both min and max");
+  EXPECT_EQ(of("{min: 1s}"),
+            "dir/s.yaml:4:26: min cannot be used on its own; expected both min and max");
   EXPECT_EQ(of("{min: 1s, max: 2s, fixed: 1s}"),
             "dir/s.yaml:4:20: there are 2 distributions; expected only one" + of_these);
   EXPECT_EQ(of("{min: 2s, max: 1s}"),
@@ -290,18 +293,19 @@ TEST(Refusals, Faults) {
             "dir/s.yaml:4:10: the fault has 2 targets; expected only one of domain, agents, "
             "framework, master");
   EXPECT_EQ(refusal_after_head("faults: [{at: 1s, kind: lose, domain: eu}]\n"),
-            "dir/s.yaml:4:39: there are no agents in domain 'eu'; expected a class of agents with "
-            "this domain in cluster");
+            "dir/s.yaml:4:39: there are no agents in domain 'eu'; expected an agent class with "
+            "this domain in 'cluster'");
   EXPECT_EQ(refusal_after_head("faults: [{at: 1s, kind: lose, agents: b}]\n"),
-            "dir/s.yaml:4:39: there are no agents 'b' (did you mean 'a'?); expected a");
+            "dir/s.yaml:4:39: no agents match 'b' (did you mean 'a'?); expected a");
   std::string kinds;
   for (const FaultKind& kind : fault_kinds()) {
     kinds += (kinds.empty() ? "" : ", ") + std::string(kind.name);
   }
   EXPECT_EQ(refusal_after_head("faults: [{at: 1s, kind: explode, agents: a}]\n"),
             "dir/s.yaml:4:25: there is no fault of kind 'explode'; expected one of " + kinds);
-  EXPECT_EQ(refusal_after_head("faults: [{at: 1s, kind: crash, framework: b}]\n"),
-            "dir/s.yaml:4:43: there is no framework 'b'; expected the name of one in frameworks");
+  EXPECT_EQ(
+      refusal_after_head("faults: [{at: 1s, kind: crash, framework: b}]\n"),
+      "dir/s.yaml:4:43: there is no framework 'b'; expected a framework defined in 'frameworks'");
   for (const std::string master : {"1", "00", "first"}) {
     EXPECT_EQ(refusal_after_head("faults: [{at: 1s, kind: crash, master: " + master + "}]\n"),
               "dir/s.yaml:4:40: there is no master '" + master +
@@ -321,11 +325,11 @@ TEST(Refusals, Traces) {
       refusal_after_head("traces: [{format: openb}]\n"),
       "dir/s.yaml:4:10: the trace has no files; expected nodes, pods or both for format openb");
   EXPECT_EQ(refusal_after_head("traces: [{format: swf, pods: x}]\n"),
-            "dir/s.yaml:4:30: pods is not for format swf; expected jobs");
+            "dir/s.yaml:4:30: pods does not apply to format swf; expected jobs");
   EXPECT_EQ(refusal_of_load("trace: {}"),
-            "dir/s.yaml:4:31: the scenario has no traces; expected one in traces");
+            "dir/s.yaml:4:31: the scenario has no traces; expected a trace defined in 'traces'");
   EXPECT_EQ(refusal_of_load("trace: {trace: x}"),
-            "dir/s.yaml:4:39: there is no trace 'x'; expected one in traces");
+            "dir/s.yaml:4:39: there is no trace 'x'; expected a trace defined in 'traces'");
 }
 
 }  // namespace

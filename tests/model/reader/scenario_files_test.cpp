@@ -140,8 +140,8 @@ TEST(ScenarioFiles, ASelectionOfNothingNamesWhatThereIs) {
   const auto other = read_scenario("scenarios/swf.yaml", {"frameworks.hpc.trace.select.qos=LS"});
   ASSERT_FALSE(other);
   EXPECT_EQ(other.error().message,
-            "--set frameworks.hpc.trace.select.qos=LS: qos is not for format swf; expected queue, "
-            "partition, user, group");
+            "--set frameworks.hpc.trace.select.qos=LS: qos does not apply to format swf; expected "
+            "queue, partition, user, group");
 }
 
 TEST(ScenarioFiles, AScenarioThatIsNotThereSaysSo) {

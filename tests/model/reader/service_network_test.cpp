@@ -52,19 +52,20 @@ TEST(ServiceNetworks, RefusalsNameTheCause) {
   for (int i = 0; i < 50; ++i) many += ", n" + std::to_string(i);
   for (const auto& [keys, cause] : std::vector<std::pair<std::string, std::string>>{
            {"image: x, networks: [a/b]", "the network is 'a/b'"},
-           {"image: x, networks: [a, {name: a}]", "a is named twice"},
+           {"image: x, networks: [a, {name: a}]", "a is listed twice"},
            {"image: x, networks: [{name: a, aliases: [192.0.2.1]}]", "the alias is '192.0.2.1'"},
            {"image: x, networks: [{name: a, shared_with: [Front]}]",
             "is not a valid namespace name"},
            {"image: x, networks: [{name: a, shared_with: [" + many +
                 "]}, {name: b, shared_with: [" + many + "]}]",
             "102 items"},
-           {"image: x, network: host, networks: [a]", "networks is for the private network"},
+           {"image: x, network: host, networks: [a]",
+            "networks applies only to the private network"},
            {"image: x, extra_hosts: [printer]", "expected NAME=ADDRESS"},
            {"image: x, extra_hosts: ['a b=192.0.2.1']", "expected NAME=ADDRESS"},
            {"image: x, dns: [example.org]", "an address such as"},
            {"image: x, dns_search: ['a b']", "a domain such as"},
-           {"image: x, dns_options: ['a b']", "an option of resolv.conf"},
+           {"image: x, dns_options: ['a b']", "a resolv.conf option"},
            {"command: x, dns: [192.0.2.1]", "dns is given without image"}}) {
     const auto made = stack_with(keys);
     EXPECT_THAT(made ? "" : made.error().message, HasSubstr(cause)) << keys;

@@ -80,10 +80,9 @@ TEST(TraceFiles, JobsWithoutARunTimeAreLeftOutAndCounted) {
       ElementsAre("file: left out jobs that have neither run time nor CPU time: 1, such as job 1"));
   EXPECT_EQ(endless.scenario->traces[0].jobs.size(), 2);
   EXPECT_THAT(endless.warnings, IsEmpty());
-  EXPECT_EQ(
-      read("format: swf, jobs: file", std::string(kLog).substr(0, 47)).error(),
-      "s.yaml:4:30: file has only jobs that have neither run time nor CPU time, such as job 1; "
-      "expected one that ran, or end: never");
+  EXPECT_EQ(read("format: swf, jobs: file", std::string(kLog).substr(0, 47)).error(),
+            "s.yaml:4:30: file has only jobs that have neither run time nor CPU time, such as job "
+            "1; expected at least one job that ran, or end: never");
 }
 
 TEST(TraceFiles, WarningsHaveThePlaceInTheFile) {
@@ -91,17 +90,17 @@ TEST(TraceFiles, WarningsHaveThePlaceInTheFile) {
       read("format: swf, jobs: file", "1 0 5 1 4 -1 -1 4 9 -1 1 1 1 1 1 1 -1 -1 more");
 
   ASSERT_TRUE(made.scenario) << made.error();
-  EXPECT_THAT(made.warnings, ElementsAre("file:1: the row has more than 18 fields; those after "
-                                         "them are ignored (rows like this: 1)"));
+  EXPECT_THAT(made.warnings, ElementsAre("file:1: the row has more than 18 fields; the extra "
+                                         "fields are ignored (rows like this: 1)"));
 }
 
 TEST(TraceFiles, AFileWithoutJobsIsRefused) {
   EXPECT_EQ(read("format: swf, jobs: file", "; Version: 2.2\n").error(),
-            "file:1: the log has no jobs; expected a row of 18 numbers for each");
+            "file:1: the log has no jobs; expected one row of 18 numbers per job");
   EXPECT_EQ(read("format: openb, pods: file, submit: at_start, end: never",
                  "name,cpu_milli,memory_mib,num_gpu,gpu_milli\n")
                 .error(),
-            "file:1: no row follows the header; expected at least one");
+            "file:1: there are no rows after the header; expected at least one");
 }
 
 }  // namespace

@@ -174,7 +174,7 @@ TEST(Google, AnotherTableIsRefused) {
   EXPECT_THAT(formatted("google, jobs: f", testing::sample("google_machine_events.json")).error,
               HasSubstr("f:1:1: collection_id is missing"));
   EXPECT_THAT(formatted("google, nodes: f", "{\"machine_id\": 1}").error,
-              HasSubstr("expected the table machine_events"));
+              HasSubstr("expected a machine_events table"));
   EXPECT_EQ(formatted("google, jobs: f", "0,,3418309,0\n").error,
             "f:1:1: found '0'; expected a JSON object");
 }
@@ -289,11 +289,11 @@ TEST(TraceFormats, FieldsOfOtherFormatsAndSelectionsOfNothingAreRefused) {
   EXPECT_THAT(formatted("tasks, jobs: f", kListedTasks, "framework: wep").error,
               HasSubstr("framework 'wep' selects no job (did you mean 'web'?)"));
   EXPECT_THAT(formatted("tasks, jobs: f", kListedTasks, "user: 1").error,
-              HasSubstr("user is not for format tasks; expected framework"));
+              HasSubstr("user does not apply to format tasks; expected framework"));
   EXPECT_THAT(formatted("tasks, nodes: f", kListedTasks).error,
-              HasSubstr("nodes is not for format tasks; expected jobs"));
+              HasSubstr("nodes does not apply to format tasks; expected jobs"));
   EXPECT_THAT(formatted("tasks, jobs: f, machine_cpus: 8", kListedTasks).error,
-              HasSubstr("expected it only with a format such as google"));
+              HasSubstr("expected this key only with a format such as google"));
   EXPECT_THAT(formatted("tasks", kListedTasks).error,
               HasSubstr("the trace has no file; expected jobs for format tasks"));
 }

@@ -99,7 +99,7 @@ TEST(Goals, AnUnknownPathIsRefusedWithTheNearestOne) {
   EXPECT_EQ(problem("launch_latency_ms.p99 < 5s").message,
             "there is no path 'launch_latency_ms.p99'; did you mean 'launch_latency.p99'?");
   EXPECT_EQ(problem("zzzzzzzzzzzzzz == 0").message,
-            "there is no path 'zzzzzzzzzzzzzz'; expected one such as tasks.lost");
+            "there is no path 'zzzzzzzzzzzzzz'; expected a path such as tasks.lost");
 }
 
 TEST(Goals, EachPartIsRefusedAtItsPlace) {
@@ -139,8 +139,9 @@ TEST(Goals, TimesAreRefusedAtTheirPlace) {
   EXPECT_EQ(problem("tasks.lost == 0 from 5").offset, 21U);
   EXPECT_EQ(problem("tasks.lost == 0 from 5m to 5m").offset, 27U);
   EXPECT_EQ(problem("tasks.lost == 0 to 5m from 1m").offset, 22U);
-  EXPECT_EQ(problem("offers.made > 0 from 5m").message,
-            "'offers.made' is known only for the whole run; expected no 'from' and no 'to'");
+  EXPECT_EQ(
+      problem("offers.made > 0 from 5m").message,
+      "'offers.made' is measured only over the whole run; expected a goal without 'from' or 'to'");
 }
 
 TEST(Goals, AWrongUnitIsRefused) {

@@ -104,7 +104,7 @@ TEST(Openb, ErrorsNameRowAndColumn) {
   EXPECT_EQ(pods_error("p,1,1,1,500,T4||G2,LS,Running,10,300,12\n"),
             "pods.csv:2:13: gpu_spec is 'T4||G2'; expected models joined by '|', such as T4|P100");
   EXPECT_EQ(pods_error("p,1,1,0,0,T4,LS,Running,10,300,12\n"),
-            "pods.csv:2:11: gpu_spec is 'T4' for a pod without GPUs; expected nothing");
+            "pods.csv:2:11: gpu_spec is 'T4' for a pod without GPUs; expected an empty field");
   EXPECT_EQ(pods_error("p,1,1,0,0,,LS,Sleeping,10,300,12\n"),
             "pods.csv:2:15: pod_phase is 'Sleeping'; expected one of Running, Succeeded, Failed, "
             "Pending");
@@ -158,9 +158,10 @@ TEST(Openb, TimesSince1970CountFromTheFirstCreation) {
 }
 
 TEST(Openb, AListNeedsRows) {
-  EXPECT_EQ(pods_error(""), "pods.csv:1: no row follows the header; expected at least one");
+  EXPECT_EQ(pods_error(""),
+            "pods.csv:1: there are no rows after the header; expected at least one");
   EXPECT_EQ(nodes_error("sn,cpu_milli,memory_mib,gpu,model\n\n"),
-            "nodes.csv:2: no row follows the header; expected at least one");
+            "nodes.csv:2: there are no rows after the header; expected at least one");
 }
 
 TEST(Openb, AHeaderMustNameTheColumns) {
@@ -178,7 +179,7 @@ TEST(Openb, AHeaderMustNameTheColumns) {
 TEST(Openb, ANodeHasAModelExactlyIfItHasCards) {
   const std::string columns = "sn,cpu_milli,memory_mib,gpu,model\n";
   EXPECT_EQ(nodes_error(columns + "n,1,1,0,T4\n"),
-            "nodes.csv:2:9: model is 'T4' for a node without GPUs; expected nothing");
+            "nodes.csv:2:9: model is 'T4' for a node without GPUs; expected an empty field");
   EXPECT_EQ(
       nodes_error(columns + "n,1,1,1,\n"),
       "nodes.csv:2:9: model is ''; expected 1 to 255 printable ASCII characters without spaces");

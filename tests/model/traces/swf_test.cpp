@@ -91,7 +91,7 @@ TEST(Swf, ErrorsNameRowAndColumn) {
 TEST(Swf, ALogNeedsJobs) {
   for (const char* const text : {"", "; Version: 2.2\n", "\n\n"}) {
     EXPECT_EQ(swf_error(text),
-              "log.swf:1: the log has no jobs; expected a row of 18 numbers for each");
+              "log.swf:1: the log has no jobs; expected one row of 18 numbers per job");
   }
 }
 
@@ -126,7 +126,7 @@ TEST(Swf, TimesSince1970CountFromTheStartOfTheLog) {
   EXPECT_THAT(submits("; UnixStartTime: 1699999990\n"), ElementsAre(10, 70));
   EXPECT_EQ(swf_error("7 0 0 1 1 -1 -1 1 -1 -1 1 1 1 1 1 1 -1 -1\n" + rows),
             "log.swf:2: submit time is more than ten years after the start of the log; expected an "
-            "earlier one");
+            "earlier time");
 }
 
 TEST(Swf, AnUnknownRunTimeIsTheCpuTimeIfThereIsOne) {
@@ -168,7 +168,7 @@ TEST(Swf, WhatIsIgnoredOrAssumedIsReportedOnce) {
   EXPECT_THAT(
       log->warnings,
       ElementsAre(
-          "log.swf:1: the row has more than 18 fields; those after them are ignored (rows like "
+          "log.swf:1: the row has more than 18 fields; the extra fields are ignored (rows like "
           "this: 2)",
           "log.swf:1: status 143 is not defined by the format; the job counts as failed (rows like "
           "this: 2)",
