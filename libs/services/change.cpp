@@ -115,8 +115,8 @@ Result<std::string> restart(State& state, Service& service,
   if (service.terms.job && service.stage == Service::Stage::Rolling) return "is already running";
   const std::vector<Service*> followers = followers_of(state, service);
   if (const Service* const busy = busy_among(state, followers)) {
-    return refuse("'" + busy->name + "' runs after '" + service.name +
-                  "' and has not ended; wait for it to end");
+    return refuse("'" + busy->name + "', which runs after '" + service.name +
+                  "', has not ended yet; wait for it to end");
   }
   if (const Service* const first = state.awaited_by(service);
       first != nullptr && first->job.awaits_first_run && first->stage == Service::Stage::Done) {

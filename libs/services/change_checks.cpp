@@ -21,7 +21,8 @@ Result<void> check_uses(const State& before, const State& state, const Service& 
     const Service* const other = state.find(name);
     if (other == nullptr) continue;
     const std::string uses = "'" + service.name + "' uses '" + name + "'";
-    if (other->terms.job) return refuse(uses + ", which is a job; expected it in depends_on");
+    if (other->terms.job)
+      return refuse(uses + ", which is a job; expected the job in depends_on instead");
     if (other->removed && !before.find(name)->removed)
       return refuse(uses + "; remove both, or neither");
   }

@@ -74,7 +74,7 @@ Result<void> check_no_cycle(const State& state) {
     path += link_text(state, *state.find(graph.name(cycle[i - 1])), graph.name(cycle[i]));
   }
   return refuse("the dependencies contain a cycle: " + path +
-                "; expected an order in which all can start");
+                "; expected an order in which all services can start");
 }
 
 std::set<std::string> followers_with(const State& state, const Stack& stack) {

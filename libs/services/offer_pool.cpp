@@ -39,7 +39,7 @@ UnfitReason describe_shortage(const std::string& resource, const TaskSpec& task,
   for (const Port& port : task.ports) {
     if (port.host != 0 || !ports.contains(port.inner)) continue;
     const std::string number = std::to_string(port.inner);
-    reason.remedy = "to take the agent's port " + number + ", write \"" + number + ":" + number +
+    reason.remedy = "to use the agent's port " + number + ", write \"" + number + ":" + number +
                     "\" in `ports`";
   }
   return reason;

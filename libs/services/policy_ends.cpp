@@ -188,7 +188,9 @@ void ServicesPolicy::on_end(Service& service, const Instance& instance, const St
   if (note_finish(service, ended, status)) return note_end(service, ended, cause, false, wall);
   std::string& why = cause.text;
   if (service.terms.may_finish && !ended.may_finish && status.state == TaskState::Finished)
-    why += ", but was launched in a way that cannot tell an exit from a stop";
+    why +=
+        ", but the way it was launched makes it impossible to tell whether it exited by itself or "
+        "was stopped";
   if (ended.image_user && status.reason == StatusReason::TaskUnauthorized) {
     why += ", which is needed to run as the image's user; set `user` in the file";
   }

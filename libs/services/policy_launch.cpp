@@ -55,10 +55,11 @@ std::vector<InstanceSlot> free_slots_of(const Service& service) {
 bool ServicesPolicy::awaits_stray(Service& service) const {
   for (const auto& [task, stray] : state_.strays) {
     if (service_of(task) != service.name) continue;
-    note_wait(service, {.kind = ConditionKind::UnknownInstance,
-                        .what = "the unknown instance " + task.str() +
-                                (service.has_data() ? " may have its volume" : " must end first"),
-                        .subject = task.str()});
+    note_wait(service,
+              {.kind = ConditionKind::UnknownInstance,
+               .what = "the unknown instance " + task.str() +
+                       (service.has_data() ? " may be using its volume" : " must end first"),
+               .subject = task.str()});
     return true;
   }
   return false;

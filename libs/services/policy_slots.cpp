@@ -36,7 +36,7 @@ std::string volume_wait_reason(const Service& service, const DataVolume& volume,
                                const AgentRoster& agents) {
   const std::string name = "volume " + std::to_string(volume.index) + " on " + volume.hostname;
   if (!volume.erase_failure.empty()) {
-    return name + ": " + volume.erase_failure + "; remove them there, then use " +
+    return name + ": " + volume.erase_failure + "; remove the files on that machine, then use " +
            forget_command(service, volume.index);
   }
   const std::string absence = agents.absence_reason(volume.agent);

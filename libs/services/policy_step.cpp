@@ -94,7 +94,7 @@ bool fail_update_without_agent(Service& service, Time now) {
       std::ranges::count_if(service.instances, &Instance::live) >= service.terms.instances)
     return false;
   service.failures = std::max(service.failures + 1, service.terms.update.failures_max) - 1;
-  note_failure(service, service.target.number, "no agent can take it: " + service.obstacle, now);
+  note_failure(service, service.target.number, "no agent can accept it: " + service.obstacle, now);
   clear_unfit_reasons(service);
   return true;
 }

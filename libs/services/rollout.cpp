@@ -98,19 +98,21 @@ Result<void> check_updates_can_end(const Service& service) {
   const Terms& terms = service.terms;
   const std::string name = "'" + service.name + "'";
   if (service.stops_first() && !service.has_slots() && terms.update.canary > 0) {
-    return refuse(name + " has a canary, which would run beside the old version; expected no " +
-                  "update.canary, or no `order: stop_first`");
+    return refuse(name +
+                  " has a canary, which would run alongside the old version; expected either "
+                  "update.canary or `order: stop_first`, but not both");
   }
   if (terms.may_finish && terms.update.canary > 0) {
-    return refuse(name + " has a canary, which could finish before it is promoted; expected no " +
-                  "update.canary, or `restart: always`");
+    return refuse(name +
+                  " has a canary, which could finish before it is promoted; expected `restart: "
+                  "always`, or a service without update.canary");
   }
   if (terms.at_least == 0 || terms.instances == 0 || terms.everywhere) return {};
   const bool stops_first = service.stops_first() || service.has_slots();
   if (terms.at_least + (stops_first ? 1 : 0) <= terms.instances) return {};
   return refuse(name + " cannot keep at_least " + std::to_string(terms.at_least) + " of " +
                 std::to_string(terms.instances) + " instances" +
-                (stops_first ? ", as an update stops one first" : "") +
+                (stops_first ? ", because an update stops one instance first" : "") +
                 "; expected more instances, or a lower at_least");
 }
 

@@ -174,7 +174,7 @@ Result<Updated> update_to(State& state, const ServiceSpec& spec, const ChangeFac
   for (const std::string& name : spec.terms.depends_on) {
     if (spec.terms.job || !followers.contains(name)) continue;
     return refuse("'" + spec.name + "' depends on '" + name +
-                  "', which follows a schedule; expected a service, or a job that runs once");
+                  "', which runs on a schedule; expected a service, or a job that runs once");
   }
   Service* service = state.find(spec.name);
   const bool is_new = service == nullptr || service->removed;
@@ -251,7 +251,7 @@ std::string image_text(const Service& service, const ImageChoice& found, bool ha
   const ImageChoice& used = service.target.image;
   const std::string restart = "`meseta restart " + service.name;
   if (found.kind == ImageChoice::Kind::Kept && !used.digest.empty()) {
-    return "; it keeps its digest until " + restart + " --pull missing`";
+    return "; it keeps its image digest until you run " + restart + " --pull missing`";
   }
   if (used.digest.empty()) return "";
   if (found.supersedes(used))

@@ -141,7 +141,8 @@ std::string activity_of(const State& state, const Service& service,
   if (service.adopted) return "";
   if (keeps_data(service) && remembers_folders(service)) {
     return "its folder is on " + service.path_home.hostname +
-           ", and it returns there until `meseta data forget " + service.name + "`";
+           ", and it is always placed there until you run `meseta data forget " + service.name +
+           "`";
   }
   if (keeps_data(service) && !has_transfers(service))
     return "its data is kept until `meseta data delete " + service.name + "`";

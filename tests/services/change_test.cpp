@@ -112,7 +112,7 @@ TEST(ServiceChanges, OnePipeDoesNotRemoveTheListingsOfAnother) {
   State state;
   answer_to({.stack = {.listings = std::vector{Listing{.file = {.name = "a"}}}}}, state);
   EXPECT_EQ(answer_to({.stack = {.listings = std::vector{Listing{.file = {.name = "b"}}}}}, state),
-            "a: a listing from another file; it stays\n");
+            "a: a listing defined in another file; it is kept\n");
   EXPECT_EQ(state.listings.size(), 2);
 }
 

@@ -60,7 +60,7 @@ TEST_F(DependencyGraph, AFailureBlocksAllThatFollow) {
   EXPECT_EQ(line("c"), "c: waiting; depends on b and thus on a, which has failed");
   EXPECT_EQ(restart("a"), "a: runs now\n");
   end("a");
-  EXPECT_THAT(restart("a"), testing::HasSubstr("'b' runs after 'a' and has not ended"));
+  EXPECT_THAT(restart("a"), testing::HasSubstr("'b', which runs after 'a', has not ended"));
 }
 
 TEST_F(DependencyGraph, AJobWaitsForTheFirstRunOfEachBeforeIt) {
@@ -106,7 +106,7 @@ TEST_F(DependencyGraph, NoServiceDependsOnAFollower) {
   ServiceSpec web = spec_of("web", 1);
   web.terms.depends_on = {"b"};
   EXPECT_THAT(bring_up(state_, {web, job("a", {}, "@daily"), job("b", {"a"})}),
-              testing::HasSubstr("which follows a schedule"));
+              testing::HasSubstr("which runs on a schedule"));
 }
 
 TEST_F(DependencyGraph, TheInstancesOfAllJobsHaveALimit) {

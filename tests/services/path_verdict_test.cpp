@@ -189,7 +189,7 @@ TEST_F(HostPathsTest, AFolderIsCreatedOnlyAfterAllAgentsHaveAnsweredAndTheServic
   first.agent = AgentId{2};
   paths_.note_launch(app(), first, Time{});
   EXPECT_EQ(app().notices.begin()->first,
-            "no agent had /a, so it creates that folder on n2 and stays on that agent");
+            "no agent had /a, so the service creates that folder on n2 and stays on that agent");
   static_cast<void>(update_path_home(app(), Time{}));
   app().instances.clear();
   ++app().failures;

@@ -54,7 +54,7 @@ TEST_F(SharedDataTest, TheVolumeIsDeletedOnlyAfterTheLastInstanceThatSharesIt) {
   add_instance(proxy(), 1);
   ask(Change::Kind::Down, "app");
   const std::string refusal =
-      "refused: 'proxy' uses the data of 'app', which it would lose too; if the data is not "
+      "refused: 'proxy' uses the data of 'app', and would also lose that data; if the data is not "
       "needed, first run `meseta down proxy`";
   EXPECT_EQ(ask(Change::Kind::DeleteData, "app"), refusal);
   ask(Change::Kind::Down, "proxy");

@@ -75,7 +75,8 @@ std::optional<Condition> describe_team_limit(const QuotaLimit& limit, Quantity n
   if (limit.used + needed <= limit.limit) {
     return Condition{ConditionKind::Quota,
                      what + ", and agents that the new leader has not heard from may be using more",
-                     "wait until they are back or marked unreachable; see `meseta agents`", team};
+                     "wait until they reregister or are marked unreachable; see `meseta agents`",
+                     team};
   }
   return Condition{ConditionKind::Quota, what,
                    "request less, or have an admin raise the team's limit", team};
@@ -130,8 +131,8 @@ std::optional<Condition> find_unfit_bound_agent(const Service& service,
     if (is_surplus || !may_match(one.agent)) continue;
     auto [why, remedy] = describe_lack(*need, task, *agent);
     return Condition{ConditionKind::NoAbleAgent,
-                     "`" + std::string(need->key) + "` cannot work where " + one.task.str() +
-                         " must stay: " + one.hostname + " " + why,
+                     "`" + std::string(need->key) + "` cannot work on the agent that " +
+                         one.task.str() + " is tied to: " + one.hostname + " " + why,
                      std::move(remedy)};
   }
   return std::nullopt;
@@ -203,7 +204,7 @@ std::optional<Condition> find_exceeded_limit(const Quantities& needs, const std:
         std::ranges::none_of(quotas, is_own_guarantee)) {
       return Condition{ConditionKind::Quota,
                        "the free " + quota.resource +
-                           " capacity is kept for the guarantee of the role " + quota.role,
+                           " capacity is held back for the guarantee of the role " + quota.role,
                        "lower or lend that guarantee with `meseta quota set`, or add an agent",
                        quota.role};
     }

@@ -86,8 +86,8 @@ Result<std::size_t> drop_copies(Service& service, bool forgets, const Change::Su
   if (std::ranges::any_of(service.transfers, is_named) ||
       std::ranges::any_of(service.volumes, is_closed))
     return refuse("the data of '" + service.name +
-                  "' is being copied; wait for the copy to finish, see `meseta ps " + service.name +
-                  "`");
+                  "' is being copied; wait for the copy to finish (see `meseta ps " + service.name +
+                  "`)");
   if (forgets) return std::erase_if(service.copies, is_named);
   std::size_t count = 0;
   for (DataVolume& copy : service.copies) {
@@ -128,8 +128,8 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
     return "is already moving " + name;
   if (other != service.transfers.end() || volume.closed) {
     return refuse(name + " of '" + service.name +
-                  "' is being copied; wait for the copy to finish, see `meseta ps " + service.name +
-                  "`");
+                  "' is being copied; wait for the copy to finish (see `meseta ps " + service.name +
+                  "`)");
   }
   if (!subject.archive.part.folder.empty() && !volume.id.ends_with(kFoldersSuffix))
     return refuse(name + " of '" + service.name + "' has no folders; import it as a whole");
@@ -148,12 +148,12 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
   };
   if (does == Does::Import && std::ranges::any_of(service.transfers, is_awaited))
     return refuse("an instance of '" + service.name +
-                  "' is stopped for an export; export to a file first, or with --live");
+                  "' is stopped for an export; export to a file first, or export with --live");
   if (service.copies.size() >= kCopiesMax + service.volumes.size() &&
       kind != Change::Kind::ExportData) {
     return refuse("'" + service.name +
-                  "' has too many old copies; save those that you need with `meseta data export " +
-                  service.name + " --copy ID`, and then remove all with `meseta data delete " +
+                  "' has too many old copies; save the ones you need with `meseta data export " +
+                  service.name + " --copy ID`, and then remove them all with `meseta data delete " +
                   service.name + " --old`");
   }
   service.transfers.push_back({.index = volume.index,
@@ -235,7 +235,7 @@ Result<std::string> change_data(const State& state, Service& service, Change::Ki
   const bool leaves_folders = kind == Change::Kind::ForgetData && !subject.old && !hostname.empty();
   if (!leaves_folders && remembers_folders(service)) {
     return refuse("'" + service.name + "' has its data in a folder on " + hostname +
-                  ", which only you can delete; `meseta data forget " + service.name +
+                  ", which you must delete yourself; `meseta data forget " + service.name +
                   "` removes the record of that folder");
   }
   TRY(check_unshared(state, kind, subject));

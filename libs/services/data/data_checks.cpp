@@ -13,8 +13,8 @@ Result<void> check_same_data(const Service& service, const TaskSpec& task) {
     return refuse(name + " runs without data; remove it first with " + down);
   const auto refusal = [&](const std::string& what) {
     return refuse(name + " has " + what +
-                  "; leave that unchanged, or give the service a new name in the file, which keeps "
-                  "the data. To start again without the data, run " +
+                  "; leave that setting unchanged, or rename the service in the file (renaming "
+                  "keeps the data). To start again without the data, run " +
                   down + " and `meseta data delete " + service.name + "`");
   };
   if (task.data.empty()) return refusal("data, so it must mount at least one folder of its volume");

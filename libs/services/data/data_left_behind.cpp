@@ -54,7 +54,7 @@ void DataPlanner::report_unused_data() {
       if (path.inner == use->volume.target && !path.read_only) {
         plan_.unused_data_warnings.push_back("'" + name + "' gets an empty volume at " +
                                              path.inner + ", while its files stay in " + path.host +
-                                             " of its agent");
+                                             " on its agent");
       }
     }
     for (const DataMount& mount : mounts_of(name, state_.find(name)->target.task)) {
@@ -62,7 +62,7 @@ void DataPlanner::report_unused_data() {
           used.contains(mount.place))
         plan_.unused_data_warnings.push_back(
             "'" + name + "' gets an empty volume at " + use->volume.target +
-            ", which hides the files that its volume at " + mount.target + " has there");
+            ", which hides the files at that path in its volume at " + mount.target);
     }
   }
   for (const auto& [place, source] : catalog_) {
@@ -84,7 +84,7 @@ void DataPlanner::report_unused_data() {
     const std::string& name = source.empty() ? place.folder : source;
     plan_.unused_data_warnings.push_back(
         "'" + specs_[(*empty)->service].name + "' gets an empty volume at " +
-        (*empty)->volume.target + ", while the file does not name the data " +
+        (*empty)->volume.target + ", and the file does not mention the data " +
         (name.empty() ? "" : "'" + name + "' ") + "of '" + owner.name + "', which stays on " +
         owner.volumes.front().hostname +
         (source.empty() ? "" : "; to use that data, mount '" + source + "' there"));

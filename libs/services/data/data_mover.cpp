@@ -210,8 +210,8 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   // reported.
   if (const std::uint32_t needed = step.transfer.archive.megabytes;
       copy != nullptr && progress.copy->bytes != 0 && progress.copy->bytes >> 20U < needed) {
-    return step.drop("the import needs " + std::to_string(needed) + " MB, and the file system of " +
-                     copy->hostname + " has " + std::to_string(progress.copy->bytes >> 20U) +
+    return step.drop("the import needs " + std::to_string(needed) + " MB, but the file system on " +
+                     copy->hostname + " has only " + std::to_string(progress.copy->bytes >> 20U) +
                      " MB free");
   }
   // Wait for a running job that uses the volume. The job is not interrupted, and the service keeps
@@ -362,7 +362,7 @@ void DataMover::open(Service& service, DataVolume& volume, Time now) {
   Condition wait{ConditionKind::Volume, "waits for its volume " + index + " on " + volume.hostname +
                                             (volume.refusal.empty() ? "" : ": " + volume.refusal)};
   if (now - progress.began >= kPreparationTimeout) {
-    wait.remedy = "bring that agent back, or if it is lost for good, see `meseta data forget " +
+    wait.remedy = "bring that agent back or, if it is permanently lost, see `meseta data forget " +
                   service.name + " --index " + index + "`";
   }
   if (!has_condition(service.waits, ConditionKind::Transfer)) note_wait(service, std::move(wait));

@@ -141,9 +141,10 @@ Result<void> DataPlanner::check_replicas(std::size_t index) const {
       spec.terms.instances <=
           std::max<std::size_t>(holder->volumes.size(), holder->terms.instances))
     return {};
-  return refuse("'" + spec.name +
-                "' owns the volume that it shares, so its new instances would get empty volumes; "
-                "give it a new name in the file, so that all its instances share that volume");
+  return refuse(
+      "'" + spec.name +
+      "' owns the volume that it shares, so its new instances would get empty volumes; give it a "
+      "new name in the file, so that all its instances share the existing volume");
 }
 
 bool DataPlanner::is_same_folder(const DataUse& a, const DataUse& b) const {
@@ -190,13 +191,14 @@ Result<void> DataPlanner::leave_unstored(DataUse& use, const Service& holder) {
   const std::string& source = use.volume.source;
   const bool is_known = std::ranges::count(holder.data_names, source, &DataName::source) > 0;
   if (!is_known && (!has_project_ || !holder.project.empty())) {
-    return refuse("'" + name + "' has a volume without folders, which cannot also hold '" + source +
-                  "'; keep only its volume at " + holder.target.task.data.path +
-                  ", or export its data, and import it into a service and a volume with new names");
+    return refuse(
+        "'" + name + "' has a volume without folders, which cannot also hold '" + source +
+        "'; either keep only its volume at " + holder.target.task.data.path +
+        ", or export its data and import it under a new service name and a new volume name");
   }
   if (!is_known) plan_.names[name].push_back({.source = source, .stored = false});
   note(name, "warning: its volume has no folders, so the files in " + use.volume.target +
-                 " are lost with each instance");
+                 " are lost whenever an instance ends");
   return {};
 }
 
@@ -213,8 +215,8 @@ Result<void> DataPlanner::check_not_nested(const DataUse& use) const {
         !(contains_path(known, source) || contains_path(source, known)))
       continue;
     return refuse("'" + specs_[use.service].name + "' mounts " + source +
-                  ", which would be an empty folder and not show the files that " + known +
-                  " has; mount " + known + " itself");
+                  ", which would be an empty folder without the files in " + known + "; mount " +
+                  known + " itself");
   }
   return {};
 }
@@ -332,8 +334,8 @@ Result<void> DataPlanner::write_mounts(std::size_t index) {
     if (folder.empty() && (owner != spec.name || !task.data.empty())) {
       return refuse("'" + spec.name + "' cannot mount the volume of '" + owner + "' at " +
                     volume.target +
-                    ", as the volume was created without folders; export its data, and import it "
-                    "into a service and a volume with new names");
+                    ", as the volume was created without folders; export its data and import it "
+                    "under a new service name and a new volume name");
     }
     if (holder != nullptr && holder->volumes.size() > 1 && spec.terms.instances > 1 &&
         !is_used_by_owner(*use->found) && is_new(spec.name)) {

@@ -172,8 +172,9 @@ class DataSearch {
     };
     if (std::ranges::count_if(present_mounts(use), may_be_it) < 2) return {};
     return refuse(
-        "'" + spec_of(use).name + "' has two folders that may be " + use.volume.source +
-        "; first deploy it at its earlier path in the container, and then change the path");
+        "'" + spec_of(use).name + "' has two folders that could correspond to " +
+        use.volume.source +
+        "; first deploy with the previous mount path in the container, and then change the path");
   }
 
   // Returns the volume and folder that the project has stored for the source of `use`, if any. If
@@ -199,8 +200,8 @@ class DataSearch {
         continue;
       return refuse("'" + spec_of(use).name + "' mounts '" + source + "', and so does '" +
                     place.owner + "' of the project '" + state_.find(place.owner)->project.name +
-                    "'; if that is this project, add --take-over; otherwise choose "
-                    "another name for the volume, or another namespace with -n");
+                    "'; if that is the same project, add --take-over; otherwise choose another "
+                    "name for the volume, or another namespace with -n");
     }
     return {};
   }
@@ -257,12 +258,11 @@ class DataSearch {
       const bool wants_data = use.declared || (!use.volume.source.starts_with('.') && is_edited);
       if (!is_renamed && (place.folder.empty() || !wants_data)) continue;
       if (!stack_.takes_over && !(is_renamed && match_.may_rename_older)) {
-        return refuse("'" + spec_of(use).name + "' mounts '" + use.volume.source + "', and '" +
-                      owner.name +
-                      "', which has no project yet, has such a volume; if it is this project's, "
-                      "add --take-over; "
-                      "otherwise first deploy the file of '" +
-                      owner.name + "' again, or choose another namespace with -n");
+        return refuse(
+            "'" + spec_of(use).name + "' mounts '" + use.volume.source + "', and '" + owner.name +
+            "', which has no project yet, has a matching volume; if that service belongs to this "
+            "project, add --take-over; otherwise first redeploy the file that defines '" +
+            owner.name + "', or choose another namespace with -n");
       }
       if (!best || state_.find(best->owner)->removed) best = place;
     }

@@ -50,8 +50,8 @@ bool DataPlanner::keeps_whole_volume(const DataUse& use, const std::string& subp
   if (!is_marked && !was_mounted_without_subpath(use)) return false;
   if (!is_marked) plan_.names[use.found->owner].push_back({.source = mark, .stored = false});
   note(name, target + " still shows the whole volume and not its subpath " + subpath +
-                 ", as it was deployed that way; to change that, move the files into a folder "
-                 "with another name, and make that the subpath");
+                 ", as it was deployed that way; to change that, move the files into a folder with "
+                 "another name, and use that folder as the subpath");
   return true;
 }
 

@@ -195,7 +195,8 @@ void HostPaths::note_launch(Service& service, const Instance& instance, Time now
     seen.kind = PathKind::EmptyFolder;
     const std::string where =
         home.created ? "each agent" : instance.hostname + " and stays on that agent";
-    add_notice(service, "no agent had " + one.host + ", so it creates that folder on " + where, now,
+    add_notice(service,
+               "no agent had " + one.host + ", so the service creates that folder on " + where, now,
                host_.wall_time(now));
   }
 }

@@ -274,17 +274,16 @@ class PathJudge {
     const std::string prefix = "its folders are on " + hostname + ", which ";
     if (agent == agents_.end()) {
       return prefix +
-             "does not meet its constraints, or is gone; correct the constraints, and only if the "
-             "folders are lost or you have moved them, use `meseta data forget " +
-             service_.name + "`";
+             "does not meet its constraints, or is gone; correct the constraints; use `meseta data "
+             "forget " +
+             service_.name + "` only if the folders are lost or you have moved them";
     }
     if (agent->status == Status::Absent) {
       const bool returns =
           service_.instances.empty() && service_.bindings.empty() && !service_.has_data();
       return prefix + "is unavailable" +
-             (returns ? "; bring it back, and only if its folders are not needed, use `meseta data "
-                        "forget " +
-                            service_.name + "`"
+             (returns ? "; bring that agent back; use `meseta data forget " + service_.name +
+                            "` only if the folders are not needed"
                       : "");
     }
     if (unoffered_.contains(hostname)) return prefix + "is drained or deactivated";

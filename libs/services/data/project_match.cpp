@@ -11,7 +11,7 @@ namespace meseta::services {
 namespace {
 
 constexpr const char* kProjectAdvice =
-    "to deploy beside it, choose another namespace with -n or other names for the services; to "
+    "to deploy alongside that project, choose another namespace with -n or rename the services; to "
     "replace its services and use its data, add --take-over";
 
 bool have_same_name(const Project& a, const Project& b, const std::string& space) {
@@ -81,7 +81,8 @@ std::string mismatch_of(const Stack& stack, const State& state) {
     });
   };
   if (missing.empty() || std::ranges::all_of(added, is_renamed)) return "";
-  return "'" + replaced + "' runs beside '" + missing.front()->name + "', which is not in the file";
+  return "'" + replaced + "' runs alongside '" + missing.front()->name +
+         "', which is not in the file";
 }
 
 // Returns the project that the service belongs to. A service that has no project of its own belongs
@@ -99,12 +100,13 @@ std::string other_project_error(const Stack& stack, const Service& service,
                                 const Project& deployed) {
   const std::string& other = shown_name(deployed, stack.space);
   std::string text = "'" + service.name + "' in the namespace " + stack.space +
-                     " belongs to the project '" + other + "', and this file is the project '" +
+                     " belongs to the project '" + other +
+                     "', but this file defines the project '" +
                      shown_name(stack.project, stack.space) + "'; " + kProjectAdvice;
   if (!stack.project.from_folder) return text;
   // The advice adds -n, because a `name` in the file takes precedence over the login's default
   // namespace.
-  return text + "; if it is that project, add `name: " + other + "` to it" +
+  return text + "; if both are the same project, add `name: " + other + "` to the file" +
          (other == stack.space ? "" : ", and from then on deploy it with -n " + stack.space);
 }
 

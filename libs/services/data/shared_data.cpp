@@ -188,7 +188,8 @@ std::string transfer_warnings(const State& state, const Service& service,
     text += kind == Change::Kind::MoveData
                 ? "; warning: a service that also mounts the volume of " + other +
                       " waits until both volumes are on the same machine"
-                : "; warning: this leaves out its folders in the volume of " + other;
+                : "; warning: this does not include the folders that it keeps in the volume of " +
+                      other;
   }
   if (kind != Change::Kind::ImportData || !subject.archive.part.folder.empty() ||
       subject.index.value_or(0) != 0)
@@ -220,9 +221,10 @@ Result<void> check_unshared(const State& state, Change::Kind kind, const Change:
     if (!shares_with(other, subject.name) ||
         !(wants || std::ranges::any_of(other.instances, may_run)))
       continue;
-    return refuse("'" + other.name + "' uses the data of '" + subject.name +
-                  "', which it would lose too; if the data is not needed, first run `meseta down " +
-                  other.name + "`");
+    return refuse(
+        "'" + other.name + "' uses the data of '" + subject.name +
+        "', and would also lose that data; if the data is not needed, first run `meseta down " +
+        other.name + "`");
   }
   return {};
 }

@@ -35,7 +35,7 @@ std::string merge_listings(const Stack& stack, const std::string& file, State& s
     }
     state.listings.push_back(listing);
     if (known) state.origins.push_back({path, origin->second});
-    if (stack.listings) lines += path + ": a listing from another file; it stays\n";
+    if (stack.listings) lines += path + ": a listing defined in another file; it is kept\n";
   }
   return lines;
 }

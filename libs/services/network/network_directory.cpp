@@ -137,13 +137,14 @@ std::optional<Condition> NetworkDirectory::check_network(const std::string& spac
       continue;
     joins = true;
     if (other_use != nullptr && other_use->shared_with.contains(space)) continue;
-    return unjoined_network(network, "does not join " + other + ", which has not agreed",
+    return unjoined_network(network,
+                            "does not join " + other + ", which has not agreed to share it",
                             "add " + space + " to " + key + " of the network in " + other);
   }
   if (!network.external || joins) return std::nullopt;
   return unjoined_network(network, "is external, but joins no other namespace",
-                          "deploy the other services that use it; a namespace of another owner "
-                          "joins only if each lists the other in " +
+                          "deploy the other services that use it; namespaces with different owners "
+                          "are joined only if each lists the other in " +
                               key);
 }
 

@@ -25,7 +25,7 @@ Result<void> check_network_names(const State& state) {
       const Service* const owner = owners.try_emplace(name, &service).first->second;
       if (owner == &service) continue;
       return refuse("'" + owner->name + "' and '" + service.name + "' both have the name '" + name +
-                    "' in the private network; expected each name once");
+                    "' in the private network; expected unique names");
     }
   }
   return {};
@@ -116,14 +116,16 @@ Result<void> check_private_network(const State& state) {
     indexes += std::max<std::size_t>(service.index_addresses.size(),
                                      has_indexes ? service.terms.instances : 0);
     if (indexes > kInstancesMax)
-      return refuse("services with data have had over 10000 instances; remove one with its data");
+      return refuse(
+          "services with data have used more than 10000 instance indexes in total; remove one of "
+          "these services and its data");
     TRY(check_joined_networks(state, service));
     if (service.removed) continue;
     for (const PublishedPort& port : service.terms.published) {
       const Service* const other = publishers.try_emplace(port.key(), &service).first->second;
       if (other == &service) continue;
       return refuse("'" + other->name + "' and '" + service.name + "' both publish the port " +
-                    port_text(port.key()) + "; expected each port once");
+                    port_text(port.key()) + "; expected each port to be published only once");
     }
     if (service.target.task.private_network) continue;
     for (const std::string& name : state.services_used_by(service.target.task)) {

@@ -364,7 +364,7 @@ std::vector<std::string> NetworkTables::problems(Time now) const {
     const std::string& key = *outside_range_.begin();
     add(failures, "the service " + key + " has the address " + ip_text(entries_.at(key)->address) +
                       ", which is outside " + settings_.range.text() +
-                      "; give the masters their earlier --private-network-range");
+                      "; start the masters with their previous --private-network-range");
   }
   std::map<std::uint64_t, const Session*> by_agent;
   for (const auto& [link, session] : sessions_) {

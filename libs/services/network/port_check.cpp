@@ -77,7 +77,7 @@ std::string unmapped_port_remedy(const Service& service, const Instance& instanc
     return "";
   return std::string(task.is_group() ? "with sidecars or steps" : "without Docker") +
          ", nothing is forwarded to port " + std::to_string(instance.ports[health.port].inner) +
-         " of the image: let the program listen on $PORT" +
+         " of the image: make the program listen on $PORT" +
          (health.port == 0 ? "" : std::to_string(health.port)) + ", or set `private_network: true`";
 }
 

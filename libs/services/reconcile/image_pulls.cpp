@@ -50,7 +50,8 @@ bool try_pull_fallback(Service& service, const Instance& ended, const EndCause& 
   ImageChoice& image = service.target.image;
   if (image.tentative && lacks_image) {
     image = {.kind = ImageChoice::Kind::Tag, .inherited = image.inherited};
-    service.pull_warning = "agents use the tag, as " + ended.hostname + " lacks the digest: " + why;
+    service.pull_warning = "agents use the image tag, because " + ended.hostname +
+                           " lacks the image with that digest: " + why;
   }
   return image.digest.empty();
 }

@@ -98,7 +98,7 @@ Result<std::string> update_logins(Service& service, const std::vector<RegistryLo
     return refuse("'" + service.name + "' would have more than " +
                   std::to_string(kLoginsPerServiceMax) + " registry logins, or more than " +
                   std::to_string(kLoginBytesPerServiceMax) +
-                  " bytes of them; remove the stored ones with --forget-registry-auth");
+                  " bytes of login data; remove the stored logins with --forget-registry-auth");
   }
   return registries.empty() ? "" : "stores the login for " + registries;
 }

@@ -80,7 +80,7 @@ std::string capacity_remedy(const Service& service) {
   if (task.spread == "hostname" && task.spread_max == 1 && !service.has_data() &&
       service.instances.size() < service.terms.instances &&
       has_unfit_reason(service, UnfitReason::Kind::FullPlace))
-    return "`instances: all` runs one on each agent";
+    return "`instances: all` runs one instance on each agent";
   const bool replaces = service.stable && service.stage == Service::Stage::Rolling &&
                         !service.has_slots() && !service.stops_first() && service.canaries() == 0 &&
                         service.terms.update.unavailable == 0;
