@@ -60,8 +60,8 @@ Result<std::string> parse_values(const std::string& text) {
 
 Result<Condition> parse_condition(std::string_view text, TextMatchers& matchers) {
   constexpr const char* kExpected =
-      "expected NAME, !NAME, or NAME with ==, !=, =~, !~, <, >, in or notin and a value, as in "
-      "'rack == a'";
+      "expected NAME, !NAME, or NAME followed by an operator (==, !=, =~, !~, <, >, in, notin) and "
+      "a value, as in 'rack == a'";
   text = without_blanks(text);
   const bool absent = text.starts_with('!');
   if (absent) text.remove_prefix(1);

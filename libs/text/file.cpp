@@ -69,9 +69,10 @@ constexpr OtherFormat kOtherFormats[] = {
     {4, "1AY&SY", "compressed by bzip2", "text or gzip, so unpack it with bunzip2"},
     {0, "\x28\xb5\x2f\xfd", "compressed by zstd", "text or gzip, so unpack it with unzstd"},
     {0, "\x1f\x9d", "compressed by compress", "text or gzip, so unpack it with uncompress"},
-    {0, "7z\xbc\xaf\x27\x1c", "a 7z archive", "the file in it"},
-    {0, "PK\x03\x04", "a zip archive or a workbook", "the file in it, or the table as CSV"},
-    {257, "ustar", "a tar archive", "the file in it"},
+    {0, "7z\xbc\xaf\x27\x1c", "a 7z archive", "the extracted file"},
+    {0, "PK\x03\x04", "a zip archive or a workbook",
+     "the extracted file, or the table saved as CSV"},
+    {257, "ustar", "a tar archive", "the extracted file"},
 };
 
 Result<std::string> refuse_other_formats(std::string text) {
@@ -114,7 +115,7 @@ Result<std::string> unpacked(std::string bytes, std::size_t bytes_max) {
     if (status == Z_STREAM_END) {
       if (stream.avail_in == 0) break;
       if (inflateReset(&stream) != Z_OK)
-        return refuse("the gzip file cannot be unpacked; expected one that gzip made");
+        return refuse("the gzip file cannot be unpacked; expected a file created by gzip");
     } else if (status == Z_BUF_ERROR ||
                (status == Z_OK && stream.avail_in == 0 && stream.avail_out > 0)) {
       return refuse("the gzip file is cut off; expected a complete file");

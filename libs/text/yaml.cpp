@@ -101,8 +101,9 @@ class TreeBuilder final : public YAML::EventHandler {
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     const auto found = anchored_.find(anchor);
     if (found == anchored_.end()) {
-      throw ParseError{place(mark),
-                       "the alias is part of its own value; expected it after that value"};
+      throw ParseError{
+          place(mark),
+          "the alias is inside the value that it refers to; expected the alias after that value"};
     }
     check_depth(depth_of(found->second), place(mark));
     add(copy_of(found->second, place(mark)), 0);
@@ -249,7 +250,7 @@ class TreeBuilder final : public YAML::EventHandler {
       // repeated key means two documents without `---` between them, and the first would be lost.
       if (sink_ == nullptr || (stack_.size() == 1 && !parent.keys.contains("items"))) {
         throw ParseError{node.place,
-                         "key " + quote_input(node.text) + " is given twice, first in line " +
+                         "key " + quote_input(node.text) + " is given twice, first on line " +
                              std::to_string(first->place.line) + "; expected each key once"};
       }
       parent.node.entries.erase(first);
@@ -352,7 +353,7 @@ ParseError explain(const YAML::Exception& error, const YamlNode* unclosed, std::
     return {place, "unexpected ':'; expected quotes around the text, or different indentation"};
   }
   if (is(messages::EOF_IN_SCALAR))
-    return {place, "the text ends within quotes; expected a closing quote"};
+    return {place, "the text ends inside a quoted string; expected a closing quote"};
   if (is(messages::UNKNOWN_TOKEN) && text.starts_with("```")) {
     return {place, "unexpected Markdown; expected a file without the lines that begin with ```"};
   }

@@ -48,11 +48,11 @@ TEST(File, OtherCompressionsAndArchivesAreNamed) {
             "the file is compressed by xz; expected text or gzip, so unpack it with unxz");
   EXPECT_EQ(error_of_file(unpacked("BZh91AY&SY")),
             "the file is compressed by bzip2; expected text or gzip, so unpack it with bunzip2");
-  EXPECT_EQ(
-      error_of_file(unpacked("PK\x03\x04")),
-      "the file is a zip archive or a workbook; expected the file in it, or the table as CSV");
+  EXPECT_EQ(error_of_file(unpacked("PK\x03\x04")),
+            "the file is a zip archive or a workbook; expected the extracted file, or the table "
+            "saved as CSV");
   EXPECT_EQ(error_of_file(unpacked(std::string(257, 'x') + "ustar")),
-            "the file is a tar archive; expected the file in it");
+            "the file is a tar archive; expected the extracted file");
 }
 
 TEST(File, WhatWouldBecomeTooLargeIsRefused) {

@@ -109,7 +109,8 @@ Result<Key> parse_by_key_type(const JsonValue& key, bool allows_secrets) {
   if (type != "oct") return refuse("expected kty RSA, EC or oct");
   // A key set is usually public, so a secret key in it is used only if the operator has named an
   // algorithm explicitly.
-  if (!allows_secrets) return refuse("a secret needs the parameter algorithm, such as HS256");
+  if (!allows_secrets)
+    return refuse("a secret key requires the 'algorithm' parameter, such as HS256");
   std::string secret = from_base64url(member(key, "k"));
   if (secret.size() < kSecretBytesMin) return refuse("expected k with at least 32 bytes");
   return Key{.algorithms = {JWT_ALG_HS256, JWT_ALG_HS384, JWT_ALG_HS512},

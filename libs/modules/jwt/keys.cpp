@@ -12,15 +12,16 @@ namespace {
 // be used as an HMAC secret.
 Result<void> check_key(const std::string& key, const std::string& algorithm) {
   if (key.find("\"kty\"") != std::string::npos) {
-    return refuse("it contains JSON Web Keys; pass it in the parameter jwks_file");
+    return refuse("it contains JSON Web Keys; pass the file in the 'jwks_file' parameter");
   }
   if (!algorithm.starts_with("HS")) {
     if (key.find("-----END PUBLIC KEY-----") != std::string::npos) return {};
-    return refuse(algorithm + " needs a public key in PEM, as `openssl pkey -pubout` writes it");
+    return refuse(algorithm +
+                  " needs a public key in PEM format, as written by `openssl pkey -pubout`");
   }
   if (key.find("-----BEGIN ") != std::string::npos) {
     return refuse("it contains a PEM key, but " + algorithm +
-                  " needs a secret; set the parameter algorithm, such as RS256");
+                  " needs a secret; set the 'algorithm' parameter, for example to RS256");
   }
   if (key.size() >= kSecretBytesMin) return {};
   return refuse(algorithm + " needs a secret of at least 32 bytes");

@@ -58,14 +58,15 @@ Result<void> check_version(const ModuleHead& head, const KnownKind& kind,
   const std::optional<ProgramVersion> built = parse_version(head.program_version);
   if (!built) {
     return refuse("its program version is " + quote_input(head.program_version) +
-                  "; expected one such as " + std::string(own_version));
+                  "; expected a version such as " + std::string(own_version));
   }
   const std::optional<ProgramVersion> running = parse_version(own_version);
   CHECK(running.has_value());
   const std::string was = "it was built with Meseta " + std::string(head.program_version);
   const std::string rebuild = "; build it with Meseta " + std::string(own_version);
   if (built < parse_version(kind.since)) {
-    return refuse(was + ", but its kind needs " + std::string(kind.since) + " or later" + rebuild);
+    return refuse(was + ", but this kind of module requires " + std::string(kind.since) +
+                  " or later" + rebuild);
   }
   if (built > running) return refuse(was + ", which is newer than this program" + rebuild);
   if (head.compatible == nullptr) {
@@ -74,7 +75,7 @@ Result<void> check_version(const ModuleHead& head, const KnownKind& kind,
   }
   return call_module("compatible()", [&]() -> Result<void> {
     if (head.compatible()) return {};
-    return refuse("its compatible() says that it cannot run here");
+    return refuse("its compatible() function reports that it cannot run here");
   });
 }
 
@@ -84,12 +85,13 @@ Result<void> check_descriptor(const ModuleHead& head, std::string_view program_v
   // The magic number is compared with memcmp(), because the symbol may be of any type and need not
   // be aligned.
   if (std::memcmp(static_cast<const void*>(&head), &ModuleHead::kMagic, sizeof(head.magic)) != 0) {
-    return refuse("the symbol is not a Meseta module; expected one made by MESETA_MODULE");
+    return refuse(
+        "the symbol is not a Meseta module; expected a symbol defined with MESETA_MODULE");
   }
   if (head.api_version == nullptr) return refuse("its descriptor has no api_version");
   if (std::string_view(head.api_version) != kModuleApiVersion) {
-    return refuse("it has the API version " + quote_input(head.api_version) +
-                  ", and this program has " + kModuleApiVersion + "; build it with Meseta " +
+    return refuse("it uses API version " + quote_input(head.api_version) +
+                  ", but this program uses " + kModuleApiVersion + "; build it with Meseta " +
                   std::string(program_version));
   }
   for (const auto& [field, value] : {std::pair{"program_version", head.program_version},

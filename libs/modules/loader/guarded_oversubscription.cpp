@@ -16,7 +16,7 @@ Result<Quantities> checked_estimate(Quantities lent, const Quantities& total) {
   });
   if (!wrong.empty()) {
     return refuse("cannot lend " + quote_input(wrong) +
-                  "; expected scalars that the agent has, other than gpus");
+                  "; expected scalar resources that the agent has, other than gpus");
   }
   if (!total.addable(lent)) return refuse("the amounts are too large");
   return lent;

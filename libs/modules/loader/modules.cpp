@@ -98,7 +98,7 @@ Result<void> Modules::load(std::span<const LibraryRequest> libraries) {
     for (const auto& [name, parameters] : wanted.modules) {
       if (is_built_in_policy(name)) return refuse_module(name, "a built-in policy has this name");
       if (std::count(kBuiltInParts.begin(), kBuiltInParts.end(), name) > 0) {
-        return refuse_module(name, "a built-in part has this name");
+        return refuse_module(name, "a built-in component has this name");
       }
       const auto head = (*library)->descriptor(name);
       if (!head) return refuse_module(name, head.error().message);

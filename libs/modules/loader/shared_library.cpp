@@ -40,7 +40,7 @@ Result<std::shared_ptr<SharedLibrary>> SharedLibrary::open(const LibraryRequest&
   if (std::filesystem::is_other(path, error)) {  // Opening a pipe would wait for a writer.
     return refuse("cannot open the library: " + path + ": not a file");
   }
-  const CrashGuard guard("the library " + path + " crashed while it was opened");
+  const CrashGuard guard("the library " + path + " crashed while it was being opened");
   void* const handle = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
   if (handle == nullptr) return refuse(std::string("cannot open the library: ") + dlerror());
   return std::shared_ptr<SharedLibrary>(new SharedLibrary(std::move(path), handle));
@@ -51,9 +51,11 @@ SharedLibrary::~SharedLibrary() { dlclose(handle_); }
 Result<const ModuleHead*> SharedLibrary::descriptor(const std::string& name) const {
   const auto* const head = static_cast<const ModuleHead*>(dlsym(handle_, name.c_str()));
   if (head == nullptr) {
-    return refuse(path_ + " has no symbol of this name; expected the name in its MESETA_MODULE");
+    return refuse(path_ +
+                  " has no symbol with this name; expected the name that the library passes to "
+                  "MESETA_MODULE");
   }
-  const CrashGuard guard("module '" + name + "' crashed while its descriptor was checked");
+  const CrashGuard guard("module '" + name + "' crashed while its descriptor was being checked");
   TRY(check_descriptor(*head, MESETA_VERSION));
   return head;
 }

@@ -35,7 +35,8 @@ Result<std::string> read_script(const std::string& path) {
                   "; expected a Lua script");
   }
   const std::uintmax_t size = std::filesystem::file_size(path, error);
-  if (size > kScriptBytesMax) return refuse(path + ": the script is too large; at most 1 MiB");
+  if (size > kScriptBytesMax)
+    return refuse(path + ": the script is too large; expected at most 1 MiB");
   std::string text(size, '\0');
   std::ifstream file(path, std::ios::binary);
   if (!file.read(text.data(), static_cast<std::streamsize>(size))) {

@@ -51,8 +51,9 @@ void Script::charge(lua_State* state, std::size_t entries) {
 void Script::stop(lua_State* state, lua_Debug* /*event*/) {
   const std::uint64_t most = owner_of(state).limits_.instructions_max;
   luaL_where(state, 0);
-  lua_pushfstring(state, "more than %I instructions; shorten it, or raise instructions_max",
-                  static_cast<lua_Integer>(most));
+  lua_pushfstring(
+      state, "more than %I instructions executed; shorten the script, or raise instructions_max",
+      static_cast<lua_Integer>(most));
   lua_concat(state, 2);
   lua_error(state);
 }

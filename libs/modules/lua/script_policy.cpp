@@ -220,8 +220,8 @@ Result<std::unique_ptr<AllocationPolicy>> make_script_policy(const std::string& 
   if (!functions.rank_client && !functions.rank_agent && !functions.admits &&
       !functions.rank_victim) {
     return refuse(path +
-                  ": the script decides nothing; expected a global function rank_client, "
-                  "rank_agent, rank_victim or admits");
+                  ": the script defines no policy function; expected a global function "
+                  "rank_client, rank_agent, rank_victim or admits");
   }
   return std::make_unique<ScriptPolicy>(*std::move(script), functions, limits.ranks_max);
 }

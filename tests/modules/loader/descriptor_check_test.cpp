@@ -41,7 +41,7 @@ TEST(DescriptorCheck, NamesEachMissingField) {
 
 TEST(DescriptorCheck, RefusesAnotherApiAndUnknownKinds) {
   EXPECT_EQ(checked([](ModuleHead& head) { head.api_version = "2"; }),
-            "it has the API version '2', and this program has 1; build it with Meseta 1.2.3");
+            "it uses API version '2', but this program uses 1; build it with Meseta 1.2.3");
   EXPECT_EQ(checked([](ModuleHead& head) { head.kind = "sorter"; }),
             "it has the unknown kind 'sorter'; expected one of allocator, authorizer, "
             "authenticator, isolator, containerizer, hook, estimator, qos_controller, anonymous, "
@@ -51,7 +51,7 @@ TEST(DescriptorCheck, RefusesAnotherApiAndUnknownKinds) {
 TEST(DescriptorCheck, AVersionHasThreeNumbers) {
   for (const std::string version : {"", "1.2", "1.2.3.4", "1.2.x", "1..3", "1.2.99999999999"}) {
     EXPECT_EQ(built_with(version.c_str(), yes),
-              "its program version is '" + version + "'; expected one such as 1.2.3");
+              "its program version is '" + version + "'; expected a version such as 1.2.3");
   }
 }
 
@@ -76,13 +76,13 @@ TEST(DescriptorCheck, CompatibleCannotAllowALaterVersionOrOneBeforeItsKind) {
             "it was built with Meseta 1.10.0, which is newer than this program; build it with "
             "Meseta 1.2.3");
   EXPECT_EQ(built_with("0.0.9", yes),
-            "it was built with Meseta 0.0.9, but its kind needs 0.1.0 or later; build it with "
-            "Meseta 1.2.3");
+            "it was built with Meseta 0.0.9, but this kind of module requires 0.1.0 or later; "
+            "build it with Meseta 1.2.3");
 }
 
 TEST(DescriptorCheck, CompatibleCanRefuse) {
   EXPECT_EQ(built_with("1.2.3", [] { return false; }),
-            "its compatible() says that it cannot run here");
+            "its compatible() function reports that it cannot run here");
   EXPECT_EQ(built_with("1.2.3", []() -> bool { throw std::runtime_error("no"); }),
             "compatible() threw an exception: no");
 }

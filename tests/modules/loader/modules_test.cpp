@@ -69,12 +69,12 @@ TEST_F(LoadedModules, ALibraryMustBeAnElfFile) {
 
 TEST_F(LoadedModules, AnErrorLeavesNothingLoaded) {
   for (const auto& [name, why] :
-       {std::pair{"absent", "libsamples.so has no symbol of this name"},
+       {std::pair{"absent", "libsamples.so has no symbol with this name"},
         {"no_module", "the symbol is not a Meseta module"},
         {"malloc", "the symbol is not a Meseta module"},
         {"without_author", "its descriptor has no author"},
         {"from_the_future", "it was built with Meseta 99.0.0, which is newer"},
-        {"local", "a built-in part has this name"},
+        {"local", "a built-in component has this name"},
         {"drf", "a built-in policy has this name"}}) {
     const std::string error = load({sample("sample"), sample(name)});
     EXPECT_TRUE(error.starts_with(std::string("module '") + name + "': ")) << error;
@@ -117,7 +117,7 @@ TEST_F(LoadedModules, ACrashNamesTheModule) {
   EXPECT_EXIT(static_cast<void>(modules_.check_policy("sample")), ExitedWithCode(2),
               "^meseta: module 'sample' crashed in create\\(\\) \\(Segmentation fault\\)\n$");
   EXPECT_EXIT(load({{.file = path_of("crashing_sample")}}), ExitedWithCode(2),
-              "libcrashing_sample.so crashed while it was opened \\(Aborted\\)");
+              "libcrashing_sample.so crashed while it was being opened \\(Aborted\\)");
 }
 
 TEST(ModuleCreation, APolicyKeepsItsLibraryOpen) {

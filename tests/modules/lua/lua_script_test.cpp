@@ -84,8 +84,9 @@ TEST(LuaScript, AnErrorNamesItsLine) {
 }
 
 TEST(LuaScript, HasALimitOfInstructionsForEachDecision) {
-  EXPECT_EQ(in_a_decision("while true do end"),
-            "2: more than 100000 instructions; shorten it, or raise instructions_max");
+  EXPECT_EQ(
+      in_a_decision("while true do end"),
+      "2: more than 100000 instructions executed; shorten the script, or raise instructions_max");
   // Six instructions, and one for each round.
   EXPECT_EQ(in_a_decision("for _ = 1, 94 do end return 0", {{"instructions_max", "100"}}), "");
   EXPECT_THAT(in_a_decision("for _ = 1, 95 do end return 0", {{"instructions_max", "100"}}),
@@ -127,7 +128,7 @@ TEST(LuaScript, HasALimitOfMemoryForWhatItKeeps) {
 
 TEST(LuaScript, IsRefusedAtTheStartIfItCannotDecide) {
   EXPECT_EQ(LuaPolicy("\nfunction (").error(), "2: <name> expected near '('");
-  EXPECT_THAT(LuaPolicy("").error(), HasSubstr("the script decides nothing"));
+  EXPECT_THAT(LuaPolicy("").error(), HasSubstr("the script defines no policy function"));
   EXPECT_THAT(LuaPolicy("admits = true").error(),
               HasSubstr("admits is a boolean; expected a function"));
   EXPECT_THAT(LuaPolicy("while true do end").error(), HasSubstr("more than 100000 instructions"));
