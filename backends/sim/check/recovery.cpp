@@ -29,7 +29,7 @@ TaskCounts present_tasks(std::uint64_t on_agents, const Census::Counts& counts) 
 std::string why_not_judged(const Goal& goal) {
   if (goal.partial()) return "it covers only part of the run";
   if (counts_present_tasks(goal) || goal.path == "violations") return "";
-  return "faults can change this figure permanently";
+  return "faults can permanently change the value that it measures";
 }
 
 Result<std::vector<Goal>> parse_goals(const Scenario& scenario) {

@@ -38,7 +38,7 @@ class Views final : public Checker {
     }
     if (tasks != live_.size()) {
       return "the agents have " + std::to_string(tasks) + " tasks in their tables, but " +
-             std::to_string(live_.size()) + " run";
+             std::to_string(live_.size()) + " are running";
     }
     found = unsettled(world);
     return found.empty() ? unconverged_services(world) : found;
@@ -77,7 +77,7 @@ class Views final : public Checker {
       if (has_ended(world, i)) continue;
       const std::string what = world.policy(i)->unsettled();
       if (!what.empty())
-        return "framework " + world.cast().framework(i)->name.str() + " still waits: " + what;
+        return "framework " + world.cast().framework(i)->name.str() + " is still waiting: " + what;
     }
     return "";
   }
@@ -103,9 +103,9 @@ class Views final : public Checker {
         std::mismatch(live_.begin(), live_.end(), known.begin(), known.end());
     if (runs == live_.end() && believed == known.end()) return "";
     if (believed == known.end() || (runs != live_.end() && *runs < *believed)) {
-      return name(*runs) + " runs, but " + who + " does not know it";
+      return name(*runs) + " runs, but " + who + " does not know about it";
     }
-    return name(*believed) + " runs on no agent, but " + who + " believes it is running";
+    return name(*believed) + " is not running on any agent, but " + who + " believes it is running";
   }
   static std::string name(const TaskId& task) {
     return "task " + task.name.str() + " of framework " + to_string(task.framework);

@@ -63,7 +63,8 @@ void DataChecker::handled(const Handled& what, std::span<const Want> wants, Time
     if (!want.body.is<Kill>()) continue;
     const Text& task = want.body.as<Kill>().task;
     if (!SimulatedTeam::of(cast_)->protects(services::instance_of(task))) continue;
-    violated(now, node_, "data: the unknown task " + task.str() + " is killed without a request");
+    violated(now, node_,
+             "data: the unknown task " + task.str() + " was killed although nobody requested it");
   }
 }
 
@@ -98,7 +99,8 @@ void DataChecker::check_operation(const Operation& operation, Time now) {
       if (latest != latest_.end() && latest->second == mark) latest_.erase(latest);
       continue;
     }
-    violated(now, node_, "data: the volume " + mark + " is destroyed without a request");
+    violated(now, node_,
+             "data: the volume " + mark + " was destroyed although nobody requested it");
   }
 }
 
@@ -110,7 +112,7 @@ void DataChecker::check_succession(const Resources& resources, Time now) {
     if (before.empty() || before == mark || team.has_deleted(before) || team.has_lost(before))
       continue;
     violated(now, node_,
-             "data: an instance gets the volume " + mark + ", but its data are in " + before);
+             "data: an instance gets the volume " + mark + ", but its data is in " + before);
   }
 }
 

@@ -95,7 +95,7 @@ void HealthChecker::check_kills(const services::Service& service, Time now) {
     return;
   }
   violated(now, node_,
-           "health: failing checks have left " + std::to_string(served) + " of the " +
+           "health: failing checks have left only " + std::to_string(served) + " of the " +
                std::to_string(wanted) + " instances of " + service.name);
   last = {};
 }

@@ -106,7 +106,7 @@ void LeadershipChecker::check_availability(const Master* leader, Place place) {
     return;
   }
   if (epoch_.value > first_epoch_.value + masters_ + 2) {
-    return fail("the leader changes again and again, although the faults stay the same");
+    return fail("the leader keeps changing, although the faults have not changed");
   }
   if (leader != nullptr && linked(place, kQuorum) && !troubles_.at(place, Trouble::RefuseWrites) &&
       !troubles_.at(place, Trouble::FullDisk) && !troubles_.at(place, Trouble::CertificateEnds)) {
@@ -126,7 +126,7 @@ void LeadershipChecker::check_availability(const Master* leader, Place place) {
                          AgentOptions{}.registration_backoff_max * 2 +
                          world_.scenario().network.break_detected_within;
   if (world_.now() > served_at_ + bound) {
-    fail("a master reaches the store and most agents, but scheduling has not resumed");
+    fail("a master can reach the store and most agents, but scheduling has not resumed");
   }
 }
 

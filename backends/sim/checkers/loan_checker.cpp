@@ -120,8 +120,8 @@ void LoanChecker::check_waits(Time now) {
       } else {
         report_violation(now, "loan: " + key.str() + " has waited for " +
                                   std::to_string((now - wait.since) / seconds(1)) +
-                                  " s, but fits on agent " + to_string(agent) +
-                                  " if the loans of role " + lender->role.str() + " return");
+                                  " s, but would fit on agent " + to_string(agent) + " if role " +
+                                  lender->role.str() + " took back its loans");
       }
       break;
     }

@@ -37,7 +37,7 @@ void MinimumChecker::handled(const Handled& what, std::span<const Want> wants, T
     } else if (want.verb == Want::Verb::Kill && event.body.is<Drain>()) {
       const Text& task = want.body.as<KillTask>().task;
       if (unguarded_.contains(event.session) || at_least_of(task) == 0) continue;
-      violated(now, what.target, "at_least: a drain that is not forced kills " + task.str());
+      violated(now, what.target, "at_least: an unforced drain killed " + task.str());
     }
   }
 }
@@ -55,7 +55,7 @@ void MinimumChecker::check_preemption(const Text& victim, NodeId master, Time no
   if (!serves || others >= least) return;
   violated(now, master,
            "at_least: the preemption of " + victim.str() + " leaves " + std::to_string(others) +
-               " instances, not " + std::to_string(least));
+               " instances, but the minimum is " + std::to_string(least));
 }
 
 }  // namespace meseta

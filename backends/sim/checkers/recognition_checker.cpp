@@ -27,11 +27,12 @@ void RecognitionChecker::check_registration(const Handled& what, std::span<const
     const bool refuses = want.verb == Want::Verb::Send && want.body.is<AgentRefused>();
     const bool closes = want.verb == Want::Verb::Close && want.session == what.event.session;
     if (foreign ? refuses || closes : !refuses) continue;
-    violated(now, what.target,
-             "recognition: the master " +
-                 std::string(foreign ? "did not only refuse an agent of another cluster, "
-                                     : "refused an agent of its own cluster, ") +
-                 to_string(message.agent));
+    violated(
+        now, what.target,
+        "recognition: the master " +
+            std::string(foreign ? "did something other than refuse an agent of another cluster, "
+                                : "refused an agent of its own cluster, ") +
+            to_string(message.agent));
     return;
   }
 }

@@ -32,7 +32,7 @@ auto registry_facts(const std::vector<Record>& records) {
 void RegistryChecker::on_missing(const Written& written, bool is_restored, NodeId master,
                                  Time now) {
   if (written.durable && !is_restored) {
-    violated(now, master, "registry: a record that was durable is missing for the new leader");
+    violated(now, master, "registry: the new leader is missing a record that was durable");
   }
   lost_.insert(written.write);
 }
@@ -53,7 +53,7 @@ void RegistryChecker::on_elected(const Elected& elected, NodeId master, Time now
   const auto uncompacted = uncompacted_.extract(elected.epoch);
   const std::vector<Record>& records = uncompacted ? uncompacted.mapped() : elected.records;
   if (uncompacted && registry_facts(records) != registry_facts(elected.records)) {
-    violated(now, master, "registry: compaction has changed the facts");
+    violated(now, master, "registry: compaction changed the stored state");
   }
   std::vector<Written> log;
   auto next = log_.begin();
@@ -62,8 +62,9 @@ void RegistryChecker::on_elected(const Elected& elected, NodeId master, Time now
     for (; next != log_.end() && next->digest != digest; ++next)
       on_missing(*next, false, master, now);
     if (next == log_.end()) {
-      return violated(now, master,
-                      "registry: the new leader got a record that no master wrote at this place");
+      return violated(
+          now, master,
+          "registry: the new leader got a record that no master wrote at that position in the log");
     }
     next->durable = true;
     log.push_back(*next++);
@@ -91,7 +92,8 @@ void RegistryChecker::check_admitted(Id id, const Text& owner, std::map<Id, Text
   const auto [place, fresh] = known.try_emplace(id, owner);
   if (fresh && id.epoch != masters_.at(master).value) {
     violated(now, master,
-             "registry: " + to_string(id) + " is a new id, expected one of the master's epoch " +
+             "registry: " + to_string(id) +
+                 " is a new id, expected an id from the master's epoch " +
                  std::to_string(masters_.at(master).value));
   }
   // The name can be empty, because a master that has lost its registry may know a framework only

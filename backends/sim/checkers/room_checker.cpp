@@ -35,7 +35,7 @@ void RoomChecker::add_holds(Time clock, Time now) {
     if (!ledger().is_unthrottled(key.framework) || !ledger().shapes().contains(key)) continue;
     if (!seen.emplace(key, task.agent).second) continue;
     if (holds_for(key) >= ledger().waiting(key)) {
-      report_violation(now, "in vain: task " + id.name.str() + " was ended for " + key.str() +
+      report_violation(now, "in vain: task " + id.name.str() + " was preempted for " + key.str() +
                                 ", which waits for " + std::to_string(ledger().waiting(key)) +
                                 " copies and has capacity for " + std::to_string(holds_for(key)));
     }
@@ -157,13 +157,14 @@ void RoomChecker::check_event(const Handled& what, Time now) {
     if (excused(hold, what.now)) continue;
     if (hold.inherited && !changes.offered.empty() &&
         !unclaimed(hold.agent).contains(hold.shape->resources.scalars())) {
-      report_violation(now, "in vain: task " + hold.victim.name.str() + " was ended for " +
+      report_violation(now, "in vain: task " + hold.victim.name.str() + " was preempted for " +
                                 hold.key.str() +
                                 ", but the new leader has offered the freed capacity to others");
     } else if (overdue(hold, what.now)) {
-      report_violation(
-          now, "in vain: task " + hold.victim.name.str() + " has ended for " + hold.key.str() +
-                   ", which is not offered the freed capacity on agent " + to_string(hold.agent));
+      report_violation(now, "in vain: task " + hold.victim.name.str() + " was preempted for " +
+                                hold.key.str() +
+                                ", which has not been offered the freed capacity on agent " +
+                                to_string(hold.agent));
     } else {
       open.push_back(hold);
     }

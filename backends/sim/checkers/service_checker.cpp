@@ -109,7 +109,8 @@ void ServiceChecker::check_held(const Want& call, Time now) const {
   for (const Text& task : tasks) {
     // A task that belongs to no service was launched by a fault.
     if (services::service_of(task).empty()) continue;
-    violated(now, node_, "services: " + task.str() + " is started or stopped while they are held");
+    violated(now, node_,
+             "services: " + task.str() + " was started or stopped while the services were on hold");
   }
 }
 
@@ -239,7 +240,7 @@ std::string unconverged(const services::State& state, const std::set<Text>& runn
     if (services::instance_of(task) == task)
       ++counts[name];
     else if (!running.contains(services::instance_of(task)))
-      return "task " + task.str() + " runs without its instance";
+      return "task " + task.str() + " is running, but belongs to no known instance";
   }
   for (const services::Service& service : state.services) {
     if (service.terms.job) continue;

@@ -8,13 +8,13 @@ namespace meseta {
 
 void VictimChecker::check_priority(const Victim& victim, Time now) const {
   const auto& [task, key] = victim;
-  const std::string ended = "task " + task.name.str() + " was ended for " + key.str();
+  const std::string ended = "task " + task.name.str() + " was preempted for " + key.str();
   const auto wanted = ledger().shapes().find(key);
   if (wanted == ledger().shapes().end())
     return report_violation(now, "in vain: " + ended + ", which nobody has asked for");
   if (wanted->second.redefined && !ledger().is_unthrottled(key.framework)) return;
   if (!ledger().within_limits(key, false))
-    report_violation(now, "in vain: " + ended + ", which is beyond a limit");
+    report_violation(now, "in vain: " + ended + ", which would exceed a limit");
   const Priority own = ledger().priority(task.framework, ledger().role_of(task),
                                          ledger().live_task(task)->info->priority);
   const Priority other = ledger().priority(key.framework, key.role, wanted->second.shape->priority);
@@ -26,8 +26,8 @@ void VictimChecker::check_priority(const Victim& victim, Time now) const {
       if (lender->lend && ledger().borrows(task, *lender)) return;
     }
   }
-  report_violation(now, "priority: " + ended + ", but has the priority " + std::to_string(own) +
-                            " against " + std::to_string(other) +
+  report_violation(now, "priority: " + ended + ", but has priority " + std::to_string(own) +
+                            " compared with the demand's " + std::to_string(other) +
                             ", and uses no loan that the demand could take back");
 }
 
@@ -55,7 +55,7 @@ void VictimChecker::check_guarantee(const QuotaConfig& quota, Time now) const {
   for (const auto& [resource, amount] : quota.guarantees) {
     if (taken.get(resource) == Quantity{} || after.get(resource) >= amount) continue;
     if (owes && before.get(resource) < amount) continue;
-    return report_violation(now, "guarantee: task " + name + " was ended, which leaves role " +
+    return report_violation(now, "guarantee: task " + name + " was preempted, which leaves role " +
                                      quota.role.str() + " with '" + to_string(after) +
                                      "' of its guarantee " + to_string(guarantee));
   }
@@ -85,8 +85,8 @@ void VictimChecker::check_away_limit(const TaskId& victim, Time now) {
   update_group(victim.framework, limit->group, group);
   if (++group.away <= limit->away_max) return;
   report_violation(
-      now, "away: task " + victim.name.str() + " was ended, so " + std::to_string(group.away) +
-               " of its group are away, but the limit is " + std::to_string(limit->away_max));
+      now, "away: task " + victim.name.str() + " was preempted, so " + std::to_string(group.away) +
+               " tasks in its group are down, but the limit is " + std::to_string(limit->away_max));
 }
 
 void VictimChecker::check_event(const Handled& what, Time now) {

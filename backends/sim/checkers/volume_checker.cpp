@@ -62,7 +62,7 @@ void VolumeChecker::check_registration(NodeId agent, const RegisterAgent& messag
   for (const Name& name : reported) {
     if (volumes_.disk_of(agent) == 0 || has_data(agent, name)) continue;
     violated(now, agent,
-             "volumes: the agent registers with volume " + name.first + ", whose data are gone");
+             "volumes: the agent registers with volume " + name.first + ", whose data is gone");
   }
   for (const Name& name : acknowledged(agent)) {
     if (!message.agent.valid()) PROBE("volumes: an agent with volumes gets a new id");

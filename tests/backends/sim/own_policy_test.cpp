@@ -75,8 +75,9 @@ TEST(OwnPolicy, MustBeSettledSomeTimeAfterAllWasHealed) {
 
   const Trial insatiable = trial_of("insatiable");
   ASSERT_EQ(insatiable.failures.size(), 1);
-  EXPECT_NE(insatiable.failures[0].find("healed: framework f still waits: it has not seen enough"),
-            std::string::npos)
+  EXPECT_NE(
+      insatiable.failures[0].find("healed: framework f is still waiting: it has not seen enough"),
+      std::string::npos)
       << insatiable.failures[0];
 }
 

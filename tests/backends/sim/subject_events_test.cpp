@@ -35,8 +35,8 @@ std::ptrdiff_t lines(const std::string& text) { return std::count(text.begin(), 
 
 TEST(SubjectEvents, AreAboutTheTaskHoweverLongAgo) {
   const std::string text = events_about(
-      "600 s after the last fault healed: task 3 of framework 1-0 runs, but the "
-      "master does not know it");
+      "600 s after the last fault healed: task 3 of framework 1-0 runs, but the master does not "
+      "know about it");
   EXPECT_THAT(text, HasSubstr("run_task{"));
   EXPECT_THAT(text, HasSubstr("sends accept about \"3\""));  // Even if it never arrives.
   EXPECT_THAT(text, HasSubstr("name: \"3\""));
@@ -53,7 +53,7 @@ TEST(SubjectEvents, AreAboutTheNodeIfNoTaskIsNamed) {
 }
 
 TEST(SubjectEvents, AreAboutTheFrameworkThatIsNamed) {
-  EXPECT_THAT(events_about("framework etl still waits: for a sign"), HasSubstr("(etl)"));
+  EXPECT_THAT(events_about("framework etl is still waiting: for a sign"), HasSubstr("(etl)"));
 }
 
 TEST(SubjectEvents, AreTheLastOfAllIfNothingIsNamed) {

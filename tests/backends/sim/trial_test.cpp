@@ -67,7 +67,7 @@ TEST(Trial, WaitsForAQueueThatMoves) {
 TEST(Trial, FailsIfAQueueOutlastsItsTimeToCatchUp) {
   const Trial trial = trial_of_queue(100);
   ASSERT_EQ(trial.failures.size(), 1);
-  EXPECT_NE(trial.failures[0].find("tasks wait for free capacity"), std::string::npos);
+  EXPECT_NE(trial.failures[0].find("tasks are waiting for free capacity"), std::string::npos);
   EXPECT_LT(trial.simulated, hours(6));
 }
 

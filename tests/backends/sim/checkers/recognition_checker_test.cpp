@@ -57,7 +57,8 @@ TEST_F(RecognitionCheckerTest, AnAgentOfAnotherClusterIsRefusedAndNothingElse) {
         out.close(kOfAgent);
       },
       session);
-  EXPECT_THAT(leader_->found(), ElementsAre(HasSubstr("did not only refuse an agent of another")));
+  EXPECT_THAT(leader_->found(),
+              ElementsAre(HasSubstr("did something other than refuse an agent of another")));
 }
 
 TEST_F(RecognitionCheckerTest, AnAgentOfTheClusterIsNotRefused) {

@@ -45,7 +45,9 @@ TEST_F(RegistryCheckerTest, WhatWasOnItsWayMayHaveArrived) {
 
 TEST_F(RegistryCheckerTest, WhatWasDurableIsNotUndone) {
   feed_.handled(kSecond, Elected{{2}, {admission(1)}});
-  EXPECT_THAT(feed_.found(), ElementsAre(HasSubstr("node 1: registry: a record that was durable")));
+  EXPECT_THAT(feed_.found(),
+              ElementsAre(HasSubstr(
+                  "node 1: registry: the new leader is missing a record that was durable")));
 }
 
 TEST_F(RegistryCheckerTest, NothingIsDurableThatNobodyWrote) {
@@ -96,7 +98,7 @@ TEST_F(RegistryCheckerTest, AnIdIsNewInItsOwnEpochOnly) {
   EXPECT_THAT(
       feed_.found(),
       ElementsAre(HasSubstr(
-          "registry: 0000000000000001-S4 is a new id, expected one of the master's epoch 2")));
+          "registry: 0000000000000001-S4 is a new id, expected an id from the master's epoch 2")));
 }
 
 TEST_F(RegistryCheckerTest, AfterABackupTheNextLeaderHasItsRecordsOnly) {
@@ -104,13 +106,17 @@ TEST_F(RegistryCheckerTest, AfterABackupTheNextLeaderHasItsRecordsOnly) {
   feed_.handled(kSecond, Elected{{2}, {admission(1)}});
   EXPECT_THAT(feed_.found(), ElementsAre());
   feed_.handled(NodeId{2}, Elected{{3}, {}});
-  EXPECT_THAT(feed_.found(), ElementsAre(HasSubstr("node 2: registry: a record that was durable")));
+  EXPECT_THAT(feed_.found(),
+              ElementsAre(HasSubstr(
+                  "node 2: registry: the new leader is missing a record that was durable")));
 }
 
 TEST_F(RegistryCheckerTest, ABackupLacksNothingOfItsTime) {
   checker_.restored(2, {});
   feed_.handled(kSecond, Elected{{2}, {admission(1)}});
-  EXPECT_THAT(feed_.found(), ElementsAre(HasSubstr("node 1: registry: a record that was durable")));
+  EXPECT_THAT(feed_.found(),
+              ElementsAre(HasSubstr(
+                  "node 1: registry: the new leader is missing a record that was durable")));
 }
 
 TEST_F(RegistryCheckerTest, AnIdIsNotAssignedAgainAfterABackup) {
