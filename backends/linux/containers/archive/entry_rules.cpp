@@ -56,14 +56,14 @@ bool EntryRules::sanitize(TreeEntry& entry) const {
 
 Result<bool> EntryRules::check(TreeEntry& entry) const {
   if (S_ISSOCK(entry.mode) || is_adopt_marker(entry.path)) return false;
-  if (is_device(entry)) return refuse_at(entry.path, "a device is not allowed");
+  if (is_device(entry)) return refuse_at(entry.path, "a device file is not allowed");
   if (entry.path.empty() && !entry.is_folder()) return refuse_at(entry.path, "expected a folder");
   if (is_move) return true;
   if (has_folders && is_lock_of_folder(entry)) return false;
   if (has_folders && !matches_folder_layout(entry)) {
     return refuse_at(entry.path,
-                     "the volume has folders; expected only NAME/data/..., where NAME and data are "
-                     "folders and NAME does not begin with a dot");
+                     "the volume is divided into data folders; expected only NAME/data/..., where "
+                     "NAME and data are folders and NAME does not begin with a dot");
   }
   if (is_agent_owned(entry.path)) {
     entry.mode = S_IFDIR | 0755;

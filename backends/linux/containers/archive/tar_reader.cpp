@@ -64,7 +64,8 @@ Result<TreeEntry> entry_from(archive_entry* from, const KnownNames& names) {
   if (!path) return refuse_at(given, path.error().message);
   const auto uid = static_cast<std::uint64_t>(archive_entry_uid(from));
   const auto gid = static_cast<std::uint64_t>(archive_entry_gid(from));
-  if (uid >= UINT32_MAX || gid >= UINT32_MAX) return refuse_at(given, "its owner is out of range");
+  if (uid >= UINT32_MAX || gid >= UINT32_MAX)
+    return refuse_at(given, "its user or group id is out of range");
   if (archive_entry_size(from) < 0) return refuse_at(given, "its size is negative");
   TreeEntry entry{.path = *std::move(path),
                   .mode = archive_entry_mode(from),
@@ -155,7 +156,8 @@ Result<std::string> TarReader::finish() {
     std::string seal = input_.tail().substr(input_.tail().size() - TreeDigest::kSealBytes);
     if (seal.starts_with(TreeDigest::kSealStart)) return seal;
   }
-  return refuse("the archive is truncated: the digest that must follow it in a move is missing");
+  return refuse(
+      "the archive is truncated: the digest that must follow it when data is moved is missing");
 }
 
 // TarWriter names every pax header exactly kPaxHeaderName, whereas other programs append the name

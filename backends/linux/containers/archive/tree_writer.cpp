@@ -293,8 +293,8 @@ Result<void> TreeWriter::add_usage(std::uint64_t bytes, std::uint64_t entries) {
   entries_ += entries;
   if (bytes_max_ == 0) return {};
   if (bytes_ > bytes_max_) {
-    return refuse_at(path_, "the archive needs more than the " + std::to_string(bytes_max_) +
-                                " bytes of the volume");
+    return refuse_at(
+        path_, "the archive needs more than the volume's " + std::to_string(bytes_max_) + " bytes");
   }
   const std::uint64_t entries_max = bytes_max_ / kBytesPerEntry + kExtraEntries;
   if (entries_ <= entries_max) return {};

@@ -49,7 +49,7 @@ Result<RegistryLogin> login_in_helper_answer(const std::string& answer, int stat
   if (status != 0)
     return refuse(is_shown ? answer.substr(0, answer.find('\n')) : "failed without a message");
   const auto login = parse_json(answer);
-  if (!login) return refuse("expected a login as JSON");
+  if (!login) return refuse("expected credentials in JSON format");
   const auto text = [&](const char* key) {
     const JsonValue* const value = login->find(key);
     return value == nullptr ? "" : value->text;

@@ -21,7 +21,7 @@ Result<void> check_dns_keys(const JsonValue& object, const std::vector<std::stri
     return {};
   std::string list;
   for (const std::string& key : keys) list += (list.empty() ? "" : ", ") + key;
-  return refuse(dns_error_prefix(object) + "expected an object whose keys are among " + list);
+  return refuse(dns_error_prefix(object) + "expected an object with no keys other than " + list);
 }
 
 // Returns the text of `value`, which must be a JSON string of one word. Returns an empty string if

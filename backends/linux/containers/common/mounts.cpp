@@ -68,11 +68,11 @@ Result<void> check_volume(const Volume& volume, const ContainerConfig& container
     return refuse(name + volume.path + " is reserved for the sandboxes of the group's tasks");
   }
   if (!has_valid_target(volume))
-    return refuse(name + "expected an absolute path below / without ..");
+    return refuse(name + "expected an absolute path other than '/' that does not contain '..'");
   const bool host = volume.from == Volume::From::Host || volume.from == Volume::From::Provided;
   if (host ? volume.path != "/" && !is_absolute(volume.path) : !is_plain_path(volume.path)) {
     return refuse(name + "'" + volume.path + "': expected " +
-                  (host ? "an absolute path" : "a path in the sandbox") + " without ..");
+                  (host ? "an absolute path" : "a path in the sandbox") + " without '..'");
   }
   if (!has_own_root(plan) && path_contains(volume.target, container.sandbox) &&
       !can_remount_sandbox(volume, container)) {
@@ -165,7 +165,9 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
   }
   for (const auto& [path, bytes] : container.spec.tmpfs) {
     if (!is_absolute(path) || container.spec.image.empty() || mounts.size() >= kVolumesMax)
-      return refuse("tmpfs " + path + ": expected an image, and a few absolute paths without ..");
+      return refuse("tmpfs " + path +
+                    ": expected an absolute path without '..', in a container that has an image "
+                    "and at most 256 mounts");
     mounts.push_back({.kind = ContainerPlan::Mount::Kind::Memory, .target = path, .size = bytes});
   }
   // If a volume covers the path of the sandbox, such as a volume at /mnt in an image, the sandbox

@@ -78,7 +78,7 @@ Preparation prepare_by(const Containerizer& containerizer, const ContainerConfig
 Result<void> check_no_agent_pid_namespace(const ContainerConfig& container) {
   const auto not_allowed = [](const std::string& field) {
     return refuse(field +
-                  ": this agent does not share its PID namespace, as it has "
+                  ": this agent does not share its PID namespace, because it was started with "
                   "--disallow-sharing-agent-pid-namespace");
   };
   if (container.spec.share_pid_namespace && container.parent.empty())
@@ -229,12 +229,13 @@ std::vector<std::string> Containerizers::warnings(const Containerizer& chosen,
   std::vector<std::string> all = fields.warnings(column_of(chosen));
   if (container.has_gpus && !isolates_gpus_) {
     all.emplace_back(
-        "resources: gpus are only counted: giving the task its own cards needs "
+        "resources: gpus are counted but not isolated: giving the task its own cards requires "
         "--isolation=gpu/cdi");
   }
   if (chosen.name() == kDocker && limits_disk_ && container.disk_bytes > 0)
     all.emplace_back(
-        "resources: disk is only counted: a Docker container's sandbox has no size limit");
+        "resources: disk is counted but not enforced: a Docker container's sandbox has no size "
+        "limit");
   if (chosen.name() != kMesos) return all;
   for (std::string& text : mesos_isolation_->warnings(container)) all.push_back(std::move(text));
   return all;

@@ -55,7 +55,7 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
   const std::string& root = options.cgroups_root;
   if (root.empty() || root.starts_with('.') || root.find('/') != std::string::npos) {
     return refuse(prefix + "invalid cgroup name '" + root +
-                  "'; expected a name without / that does not begin with .");
+                  "'; expected a name that contains no '/' and does not begin with '.'");
   }
   const IsolatorTools tools{options, Cgroups(read_file("/proc/self/mountinfo").value_or(""),
                                              options.cgroups_root, options.cgroup_home)};

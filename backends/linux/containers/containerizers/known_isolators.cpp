@@ -90,7 +90,7 @@ IsolatorResult make_perf(const Tools& tools) {
 }
 
 IsolatorResult make_gpus(const Tools& tools) {
-  if (!tools.options.gpus) return refuse("this process does not run an agent that has GPU cards");
+  if (!tools.options.gpus) return refuse("this process does not run an agent with GPU cards");
   auto controller = tools.cgroups.enable("devices");
   TRY(controller);
   return std::make_unique<GpuCards>(*controller, tools.options.gpus);
@@ -202,11 +202,11 @@ Result<std::unique_ptr<const Isolator>> make_isolator(std::string_view name,
     for (const KnownIsolator& each : kIsolators)
       names.append(names.empty() ? "" : ", ").append(each.name);
     return refuse("unknown isolator '" + std::string(name) + "'; expected one or more of " + names +
-                  ", or modules that --modules loads");
+                  ", or a module loaded with --modules");
   }
   if (const std::string right = missing_privilege(name, tools); !right.empty()) {
     return refuse(std::string(name) + " needs " + right + ": leave it out, or run the agent " +
-                  (geteuid() != 0 ? "as root" : "with it"));
+                  (geteuid() != 0 ? "as root" : "with that privilege"));
   }
   auto isolator = kind->make(tools);
   if (!isolator) return refuse(std::string(name) + ": " + isolator.error().message);

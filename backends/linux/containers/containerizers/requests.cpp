@@ -128,10 +128,12 @@ Result<void> check_beyond_isolators(const api::Container& wants) {
 std::vector<std::string> warnings_beyond_isolators(const api::Container& wants) {
   std::vector<std::string> all;
   if (!wants.docker.parameters.empty()) {
-    all.emplace_back("container.docker.parameters is ignored: needs the container type DOCKER");
+    all.emplace_back(
+        "container.docker.parameters is ignored: it requires the container type DOCKER");
   }
   if (wants.maps_ports) {
-    all.emplace_back("container.network_infos.port_mappings is ignored: needs a network name");
+    all.emplace_back(
+        "container.network_infos.port_mappings is ignored: port mappings require a network name");
   }
   return all;
 }

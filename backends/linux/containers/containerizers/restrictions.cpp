@@ -68,12 +68,15 @@ Result<void> plan_read_only_devices(const ContainerConfig& container, const Cgro
                                     ContainerPlan& plan) {
   for (const std::string& path : container.spec.read_only_devices) {
     if (path.starts_with("/dev/") && is_plain_path(path.substr(1))) continue;
-    return refuse("devices: " + quote_input(path) + ": expected a path in /dev without ..");
+    return refuse("devices: " + quote_input(path) +
+                  ": expected a path under /dev that does not contain '..'");
   }
   const std::set<DeviceNumber> numbers = read_only_device_numbers(container.spec);
   if (numbers.empty()) return {};
   const auto controller = cgroups.enable("devices");
-  if (!controller) return refuse("devices: ro needs a cgroup: " + controller.error().message);
+  if (!controller)
+    return refuse("devices: read-only access (ro) requires a cgroup: " +
+                  controller.error().message);
   ContainerPlan::Cgroup& cgroup = cgroup_in(*controller, container.id, plan);
   for (const DeviceNumber& number : numbers) forbid_writing(number, controller->version, cgroup);
   return {};

@@ -22,8 +22,8 @@ Result<CardNumbers> CardNumbers::read(const std::string& path) {
     words >> card >> type >> node.major >> colon >> node.minor;
     node.block = type == 'b';
     if (line != std::to_string(card) + " " + to_string(node)) {
-      return refuse(path +
-                    " is damaged; end the agent's tasks with --recover=cleanup, and remove it");
+      return refuse(
+          path + " is damaged; end the agent's tasks with --recover=cleanup, then remove the file");
     }
     numbers.nodes_[card].insert(node);
   }

@@ -194,7 +194,7 @@ Result<void> change_cards(const ContainerPlan& plan, const std::vector<std::uint
   }
   for (const DevicePlan::Card& card : devices->cards) {
     if (std::count(cards.begin(), cards.end(), card.number) > 0) continue;
-    return refuse("gpus: the executor's last task with card " + std::to_string(card.number) +
+    return refuse("gpus: the executor's last task that used card " + std::to_string(card.number) +
                   " has ended" + kFixedCards);
   }
   return {};

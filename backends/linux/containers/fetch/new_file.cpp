@@ -45,7 +45,8 @@ NewFile::~NewFile() {
 Result<void> NewFile::create(const std::string& name, bool executable) {
   const fs::path path(name);
   if (!stays_below(path))
-    return refuse("invalid file name '" + name + "'; expected a path in the sandbox, without ..");
+    return refuse("invalid file name '" + name +
+                  "'; expected a path in the sandbox that does not contain '..'");
   CacheEvictor::make_room(kInodeBytes);
   folder_ = open_folder(root_, path.parent_path());
   if (folder_.get() < 0) return refuse(path.parent_path().string() + ": " + strerror(errno));

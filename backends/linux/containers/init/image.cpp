@@ -161,7 +161,7 @@ std::vector<std::string> image_program(const ContainerPlan& plan, char** argumen
     words.push_back(image.command.front());
   if (!own) words.insert(words.end(), image.command.begin(), image.command.end());
   if (words.empty() && !(own && plan.replaces_command))
-    errors.fail("neither the task nor its image names a program");
+    errors.fail("neither the task nor its image specifies a program to run");
   for (char** next = arguments + 1; *next != nullptr; ++next) words.emplace_back(*next);
   return words;
 }

@@ -98,7 +98,8 @@ std::string SharedPids::join(const std::string& path) {
   keeper_ = Descriptor(static_cast<int>(syscall(SYS_pidfd_open, keeper, 0)));
   // Look up the keeper again, to prove that its pid was not reused by another process before
   // pidfd_open().
-  if (keeper_.get() < 0 || find_keeper(locks_.get()) != keeper) return "its process 1 was killed";
+  if (keeper_.get() < 0 || find_keeper(locks_.get()) != keeper)
+    return "its init process (PID 1) was killed";
   set_byte_lock(locks_.get(), LockByte::Joining, F_UNLCK);
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) return std::string("pipe: ") + strerror(errno);

@@ -13,9 +13,8 @@ Result<void> CapabilitySets::prepare(const ContainerConfig& container, Container
   if (plan.capabilities && !plan.bounding) plan.bounding = plan.capabilities;
   if (plan.capabilities && (*plan.capabilities & ~*plan.bounding) != 0) {
     return refuse(
-        "effective_capabilities: expected capabilities that are in " +
-        std::string(wants.bounding ? "bounding_capabilities" : "--bounding-capabilities") +
-        ", too");
+        "effective_capabilities: expected only capabilities that are also in " +
+        std::string(wants.bounding ? "bounding_capabilities" : "--bounding-capabilities"));
   }
   if (bounding_ && (plan.bounding.value_or(~std::uint64_t{0}) & ~*bounding_) != 0) {
     return refuse(

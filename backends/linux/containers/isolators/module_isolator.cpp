@@ -48,7 +48,8 @@ Result<void> ModuleIsolator::add(const ContainerSetup& setup, const ContainerCon
                                  ContainerPlan& plan) const {
   const bool of_root = !setup.mounts.empty() || !setup.cgroups.empty() || !setup.hostname.empty();
   if (of_root && geteuid() != 0) {
-    return refuse("its mounts, cgroups or hostname need an agent that runs as root");
+    return refuse(
+        "the module sets mounts, cgroups or a hostname, which requires an agent that runs as root");
   }
   plan.modules.push_back(name_);
   plan.module_sandbox = container.sandbox;

@@ -99,7 +99,9 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
   plan.image.folder = wants.working_folder;
   plan.read_only_root = wants.read_only;
   if (!wants.image_user.empty() && plan.pull_command.empty())
-    return refuse("image_user: an unpacked image has no configuration; expected an image archive");
+    return refuse(
+        "image_user: an unpacked image has no configuration to read the user from; use an image "
+        "archive");
   return add_volumes(container, plan);
 }
 

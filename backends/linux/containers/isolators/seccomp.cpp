@@ -160,13 +160,17 @@ Result<void> add_rule(const Filter& filter, const JsonValue& rule, std::uint32_t
   const auto action = action_of(rule, "action", "errnoRet");
   const JsonValue* const names = rule.find("names");
   const std::string place = "column " + std::to_string(rule.column) + ": ";
-  if (!action || names == nullptr) return refuse(place + "expected names and an action");
+  if (!action || names == nullptr)
+    return refuse(place + "expected a rule with 'names' and a valid 'action'");
   if (*action == otherwise) return {};
   std::vector<scmp_arg_cmp> all;
   if (const JsonValue* const arguments = rule.find("args")) {
     for (const JsonValue& argument : arguments->items) {
       const auto comparison = comparison_of(argument);
-      if (!comparison) return refuse(place + "expected args with an op such as SCMP_CMP_EQ");
+      if (!comparison)
+        return refuse(place +
+                      "expected each entry of 'args' to be a valid comparison, with an 'op' such "
+                      "as SCMP_CMP_EQ");
       all.push_back(*comparison);
     }
   }

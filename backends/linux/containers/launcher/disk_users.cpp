@@ -80,7 +80,7 @@ std::string largest_disk_user(const std::string& work) {
   const auto amount = [&](std::uint64_t count) {
     return counts_files ? counted(count, "file") : readable_bytes(static_cast<double>(count));
   };
-  return largest + " is the largest, with " + amount(most) + " of " +
+  return largest + " uses the most: " + amount(most) + " of " +
          amount(counts_files ? capacity.inodes : capacity.bytes);
 }
 

@@ -17,7 +17,7 @@ Result<GroupOptions> GroupOptions::of(const TaskInfo& task, const ContainerConfi
     if (!task.group || container.parent.empty())
       return refuse(label + "allowed only for tasks in a group that uses the default executor");
     if (container.spec.type == api::Container::Type::Docker)
-      return refuse(label + "expected a container of the type MESOS, not DOCKER");
+      return refuse(label + "expected a container of type MESOS, not DOCKER");
     if (!orders) {
       if (value != "true") return refuse(label + "expected true or false");
       (key == api::kRestartLabel ? terms.restarts : terms.shares_sandbox) = true;

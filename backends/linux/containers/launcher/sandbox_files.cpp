@@ -46,7 +46,7 @@ Result<void> write_sandbox_file(const std::string& sandbox, const std::string& n
                                 const std::string& text) {
   const std::string file = "file " + quote_input(name) + ": ";
   if (name.find('/') != std::string::npos || name.find('\0') != std::string::npos) {
-    return refuse(file + "expected a name without a folder");
+    return refuse(file + "expected a plain file name, not a path");
   }
   const std::string draft = ".meseta-" + new_secret();
   const Descriptor folder = open_real_sandbox(sandbox);

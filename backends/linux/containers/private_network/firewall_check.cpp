@@ -237,9 +237,9 @@ std::string firewall_fault(const BlockedDirections& blocked, const std::string& 
   if (blocked.incoming) ways.emplace_back("from the outside to published ports");
   std::vector<std::string> suspects = forward_chains_in(chains);
   suspects.resize(std::min(suspects.size(), kChainsMax));
-  return "the firewall blocks connections " + join_texts(ways, " and ") + "; let " +
+  return "the firewall blocks connections " + join_texts(ways, " and ") + "; configure " +
          (suspects.empty() ? "it" : "its chain " + join_texts(suspects, " or ")) +
-         " accept forwarded packets to and from the interface " + link + " (tested with " +
+         " to accept forwarded packets to and from the interface " + link + " (tested with " +
          services::ip_text(blocked.outside_address) + ")";
 }
 

@@ -85,12 +85,11 @@ void MachineChecks::check_resolver(const Router& router, const services::IpRange
 std::vector<std::string> MachineChecks::faults() const {
   std::vector<std::string> all{firewall_, overlap_};
   if (resolver_misses_ == kResolverMissesMax && firewall_.empty()) {
-    all.push_back(
-        "instances get no answer from the name server " + name_server_ +
-        ", although it answers the machine itself" +
-        (is_relayed_
-             ? ""
-             : "; let the machine's firewall forward the instances' packets to UDP port 53"));
+    all.push_back("instances get no answer from the name server " + name_server_ +
+                  ", although it answers the machine itself" +
+                  (is_relayed_ ? ""
+                               : "; configure the machine's firewall to forward the instances' "
+                                 "packets to UDP port 53"));
   }
   std::erase(all, "");
   return all;

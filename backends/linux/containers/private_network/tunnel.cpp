@@ -151,7 +151,7 @@ Result<netlink::Link> Tunnel::ensure_link(netlink::Socket& inside, const RouterT
   TRY(remove_link_named(inside, (is_vxlan(table) ? "mw" : "mv") + router_.id()));
   if (!is_vxlan(table) && system_program("wg").empty())
     return refuse(
-        "a private network with several machines needs the program wg; install wireguard-tools");
+        "a private network with several machines needs the wg program; install wireguard-tools");
   const std::uint32_t mtu = private_mtu(table.own_endpoint().ip);
   if (!netlink::get_link(inside, name)) TRY(make_link(table, name));
   auto link = netlink::get_link(inside, name);

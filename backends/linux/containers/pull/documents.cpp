@@ -40,8 +40,9 @@ Result<std::string> choose(const JsonValue& manifests) {
   }
   if (best) return digest;
   const Platform& own = own_platform();
-  return refuse("the image is not for linux on " + to_string(own).substr(own.os.size() + 1) +
-                (offered.empty() ? "" : "; it is for" + shown_line(offered, 200)));
+  return refuse("the image is not available for linux on " +
+                to_string(own).substr(own.os.size() + 1) +
+                (offered.empty() ? "" : "; it is available for" + shown_line(offered, 200)));
 }
 
 Result<ImageManifest> parse_manifest(const JsonValue& json) {

@@ -156,7 +156,7 @@ Result<LayerWriter::Place> LayerWriter::place_of(std::string_view path) {
     const std::string_view part = path.substr(0, end);
     path.remove_prefix(std::min(end + 1, path.size()));
     if (part.empty() || part == ".") continue;
-    if (part == "..") return refuse("the path contains ..");
+    if (part == "..") return refuse("the path contains '..'");
     if (!name.empty()) parent.append(parent.empty() ? "" : "/").append(name);
     name = part;
   }

@@ -71,7 +71,7 @@ Result<std::optional<FoundImage>> find_in_layout(const Files& files, const Wante
   const auto index = files->read("index.json", kDocumentMax).and_then(parse_json);
   if (!index) return refuse("index.json: " + index.error().message);
   const JsonValue* const manifests = value_at(*index, {"manifests"});
-  if (manifests == nullptr) return refuse("index.json: expected manifests");
+  if (manifests == nullptr) return refuse("index.json: the field 'manifests' is missing");
   std::vector<std::vector<std::string>> names;
   for (const JsonValue& each : manifests->items) {
     names.push_back({text_at(each, {"digest"}),

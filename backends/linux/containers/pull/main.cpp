@@ -175,8 +175,8 @@ Result<FoundImage> find_stored(const LayerStore& store, std::optional<std::strin
 // the kernel may have an emulator, or the image's label may be wrong.
 Result<void> check_platform(const Platform& platform, const std::string& image) {
   if (rank_of(platform)) return {};
-  const std::string words =
-      "it is for " + to_string(platform) + ", and this agent is " + to_string(own_platform());
+  const std::string words = "it is built for " + to_string(platform) + ", but this agent runs on " +
+                            to_string(own_platform());
   if (platform.os == "windows") return refuse(words);
   std::fprintf(stderr, "warning: image %s: %s\n", image.c_str(), words.c_str());
   return {};

@@ -85,8 +85,8 @@ std::string refusal_of(const CurlClient::Answer& answer) {
   if (answer.status == 0)
     return "cannot establish a TLS connection to the registry: " + answer.tls_error;
   const std::string words = shown_line(server_message_in(answer.error_body), kOwnWordsMax);
-  return describe_status(answer.status) + (words.empty() ? "" : " (it says: " + words + ")") +
-         answer.attempts_text;
+  return describe_status(answer.status) +
+         (words.empty() ? "" : " (server message: " + words + ")") + answer.attempts_text;
 }
 
 // Returns true if `status` may mean that the image is in another repository. Many registries answer

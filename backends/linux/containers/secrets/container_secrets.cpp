@@ -50,12 +50,12 @@ Result<void> link_secret(const std::string& file, const std::string& sandbox,
                          const std::filesystem::path& target) {
   if (target.is_absolute()) {
     return refuse(
-        "a secret at an absolute container_path needs an agent that runs as root; expected a path "
-        "in the sandbox");
+        "a secret at an absolute container_path needs an agent that runs as root; use a path in "
+        "the sandbox");
   }
   if (!target.has_filename() || target.native().find('\0') != std::string::npos ||
       std::count(target.begin(), target.end(), "..") > 0) {
-    return refuse("container_path: expected the path of a file, without ..");
+    return refuse("container_path: expected a file path that does not contain '..'");
   }
   std::error_code error;
   std::filesystem::create_directories((sandbox / target).parent_path(), error);
@@ -118,7 +118,7 @@ struct SecretPlanner {
       if (!is_part(part)) continue;
       const std::string path = name + part.target.substr(target.size());
       if (!is_plain_path(path) || std::ranges::count(path, '/') > kDepthMax)
-        return refuse("expected paths without .. that are at most 32 folders deep");
+        return refuse("expected paths that do not contain '..' and are at most 32 folders deep");
       auto content = reader.bytes(part.secret);
       TRY(content);
       const bool runs = content->starts_with("#!") || content->starts_with("\177ELF");

@@ -26,7 +26,7 @@ Result<void> ExecutorSecrets::admit(const std::string& role) {
   if (role_.empty() || role == role_) return {};
   if (history_ != History::Secrets) return record(History::SeveralRoles);
   return refuse("executor.executor_id: the executor has secrets of role '" + role_ +
-                "', and the task has role '" + role + "'; use a separate executor for each role");
+                "', but the task has role '" + role + "'; use a separate executor for each role");
 }
 
 Result<std::string> ExecutorSecrets::resolve(const SecretRequest& request) const {

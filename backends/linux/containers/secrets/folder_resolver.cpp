@@ -61,13 +61,13 @@ Result<std::string> secret_at_key(const std::string& text, const std::string& ke
   const auto all = parse_json(text);
   if (!all) {
     const std::string& why = all.error().message;
-    return refuse("a key needs a JSON file, but this file has invalid JSON at " +
+    return refuse("a key can be read only from a JSON file, but this file has invalid JSON at " +
                   why.substr(0, why.find(':')));
   }
   if (all->kind != JsonValue::Kind::Object)
-    return refuse("a key needs a file that contains a JSON object");
+    return refuse("a key can be read only from a file that contains a JSON object");
   const JsonValue* const part = all->find(key);
-  if (part == nullptr) return refuse("the file has no such key");
+  if (part == nullptr) return refuse("the file does not contain this key");
   if (part->kind == JsonValue::Kind::String || part->kind == JsonValue::Kind::Number ||
       part->kind == JsonValue::Kind::Bool)
     return part->text;

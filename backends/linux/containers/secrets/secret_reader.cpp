@@ -37,7 +37,7 @@ Result<std::string> SecretReader::resolve(const api::Secret& reference, bool as_
   if (role_.empty()) {
     return refuse(
         "secret.reference: the container has no role, because it is standalone or its executor "
-        "started before the agent had a secret store; expected a value instead of a reference");
+        "started before the agent had a secret store; pass a value instead of a reference");
   }
   auto value = resolver_->resolve(
       {.role = role_, .name = reference.name, .key = reference.key, .as_text = as_text});
@@ -63,7 +63,7 @@ Result<std::string> SecretReader::read(const api::Secret& secret, bool as_text) 
   all += value->size();
   if (all <= most * kLargestSecretsMax) return value;
   return refuse("the secrets are too large; expected at most " +
-                std::to_string(most * kLargestSecretsMax) + " bytes in all " +
+                std::to_string(most * kLargestSecretsMax) + " bytes in total across all " +
                 (as_text ? "variables" : "files"));
 }
 

@@ -29,7 +29,7 @@ Result<PlannedVolume> data_folder_in(const std::string& label, const ContainerCo
   const std::size_t colon = label.find(":/", slash);
   const auto malformed = [&] {
     return refuse(std::string(api::kDataFolderLabel) + " is " + quote_input(label) +
-                  "; expected VOLUME/NAME:PATH:rw, with a volume that has folders");
+                  "; expected VOLUME/NAME:PATH:rw, where VOLUME is divided into data folders");
   };
   if (colon == std::string::npos || !(label.ends_with(":ro") || label.ends_with(":rw")))
     return malformed();
@@ -54,7 +54,8 @@ Result<PlannedVolume> data_folder_in(const std::string& label, const ContainerCo
                       .bytes = static_cast<std::uint64_t>(volume.bytes),
                       .read_only = label.ends_with(":ro"),
                       .shared = true};
-  if (error) return refuse(place.error("this agent does not have it: " + error.message()));
+  if (error)
+    return refuse(place.error("the volume is not available on this agent: " + error.message()));
   TRY(check_volume_is_usable(container.work, volume));
   TRY(make_durable_folder(place.source(), 0755));
   return place;
@@ -66,7 +67,8 @@ Result<void> apply_subpath(const std::string& label, std::vector<PlannedVolume>&
   if (colon == std::string::npos || place == places.end() ||
       !is_plain_path(label.substr(colon + 1))) {
     return refuse(std::string(api::kSubpathLabel) + " is " + quote_input(label) +
-                  "; expected the path of a data folder, a colon, and a relative path without ..");
+                  "; expected the path of a data folder, a colon, and a relative path that does "
+                  "not contain '..'");
   }
   place->subpath = label.substr(colon + 1);
   return {};

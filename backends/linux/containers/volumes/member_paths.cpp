@@ -83,7 +83,7 @@ Result<void> MemberPaths::check_against(MemberPaths other, const std::string& na
   }
   const auto refusal = [&](const PersistentVolume& volume, const std::string& why) {
     return refuse("persistent volume '" + volume.id + "' at '" + volume.target + "': " + why +
-                  "; expected the volume in the executor's resources");
+                  "; add the volume to the executor's resources");
   };
   if (const auto* const volume = volume_missed_by(*this, other)) {
     return refusal(
@@ -103,8 +103,8 @@ Result<void> MemberPaths::check_against_ended(const MemberPaths& earlier) const 
   const PersistentVolume* const volume = volume_missed_by(*this, earlier);
   if (volume == nullptr) return {};
   return refuse("persistent volume '" + volume->id + "' at '" + volume->target +
-                "': a sandbox_path in container.volumes refers to it, but its task has ended; "
-                "expected the volume in this task's resources");
+                "': a sandbox_path in container.volumes refers to it, but the task that it "
+                "belonged to has ended; add the volume to this task's resources");
 }
 
 void MemberPaths::add_volumes_of(const MemberPaths& task) {

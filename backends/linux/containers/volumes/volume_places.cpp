@@ -44,11 +44,12 @@ bool paths_overlap(const std::string& a, const std::string& b) {
 
 Result<void> check_place_paths(const PlannedVolume& place) {
   if (!is_plain_path(place.target.substr(place.in_sandbox() ? 0 : 1))) {
-    return refuse(place.error("container_path: expected a path such as data, without .."));
+    return refuse(
+        place.error("container_path: expected a path such as 'data' that does not contain '..'"));
   }
   if (place.inner_path.empty() || is_plain_path(place.inner_path)) return {};
-  return refuse(
-      place.error("'" + place.inner_path + "': expected a path in the volume without .."));
+  return refuse(place.error("'" + place.inner_path +
+                            "': expected a path in the volume that does not contain '..'"));
 }
 
 // Adds to `places` the paths at which `volumes` become visible through the mount `wanted`.
@@ -126,8 +127,8 @@ Result<PlannedVolume> place_of_volume(const PersistentVolume& volume, const std:
                       .shared = volume.shared || volume.holder == PersistentVolume::Holder::Group};
   if (error) return refuse(place.error("its folder " + folder + ": " + error.message()));
   if (has_data_folders(volume.id))
-    return refuse(
-        place.error("it is divided into data folders; expected a service or a job with data.of"));
+    return refuse(place.error(
+        "it is divided into data folders, so only a service or a job with data.of can use it"));
   if (place.whole_disk && volume.root.empty())
     return refuse(place.error("its MOUNT disk has no root"));
   TRY(check_volume_is_usable(work, volume));
@@ -141,9 +142,9 @@ Result<void> check_hot_mountable(const PlannedVolume& place, const api::Containe
            (other.from == WantedVolume::From::Sandbox &&
             paths_overlap(tidy_path(other.path), place.target));
   };
-  const std::string otherwise = ", or the volume in the executor's resources";
+  const std::string otherwise = "; alternatively, add the volume to the executor's resources";
   if (place.target.find('/') != std::string::npos) {
-    return refuse(place.error("container_path: expected a name without /" + otherwise));
+    return refuse(place.error("container_path: expected a name without '/'" + otherwise));
   }
   if (std::none_of(wants.volumes.begin(), wants.volumes.end(), uses_path)) return {};
   return refuse(place.error(
@@ -152,9 +153,10 @@ Result<void> check_hot_mountable(const PlannedVolume& place, const api::Containe
 
 Result<void> allow_link_to(const PlannedVolume& place, unsigned uid) {
   if (place.read_only) {
-    return refuse(place.error(
-        "mode RO needs a mount, but this container gets a symbolic link; expected an agent that "
-        "runs as root, and a container that starts with a volume or an image"));
+    return refuse(
+        place.error("mode RO needs a mount, but this container gets the volume as a symbolic link; "
+                    "a mount requires an agent that runs as root and a container that already has "
+                    "a volume or an image when it starts"));
   }
   if (uid == geteuid() || place.whole_disk) return {};
   static std::mutex lists;

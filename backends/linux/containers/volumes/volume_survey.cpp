@@ -16,7 +16,7 @@ std::vector<SurveyedVolume> VolumeSurvey::run() const {
   }
   for (const PersistentVolume& volume : set_aside) {
     found.push_back({volume, volume.folder(work), State::Missing,
-                     "the volume does not fit the disk in --resources"});
+                     "the volume does not fit on the disk that --resources declares"});
   }
   std::set<std::string> seen = claimed;
   const auto look_at = [&](const PersistentVolume& place) {

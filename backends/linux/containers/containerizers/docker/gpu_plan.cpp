@@ -15,7 +15,7 @@ namespace meseta::docker {
 namespace {
 
 constexpr const char* kOtherCards =
-    "it gives access to GPUs that are not allocated to the task; ask for the gpus resource instead";
+    "it gives access to GPUs that are not allocated to the task; request the gpus resource instead";
 
 // Checks the value of the Docker parameter `gpus`. It must be `all` or the number of the task's
 // allocated cards, and in both cases it means exactly those cards.

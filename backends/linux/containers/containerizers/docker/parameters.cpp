@@ -127,12 +127,12 @@ constexpr FixedParameter kFixedParameters[]{
     {"help", "it does not start a container", ""},
     {"io-maxbandwidth", kForWindows, ""},
     {"io-maxiops", kForWindows, ""},
-    {"kernel-memory", "Linux has dropped this limit; use mem", ""},
+    {"kernel-memory", "Linux no longer supports this limit; use mem", ""},
     {"name", "the agent names the container; use network-alias or label", ""},
     {"quiet", "the progress of a pull is not shown", "true"},
     {"restart", "the framework restarts tasks", "no"},
     {"rm", "the agent removes each container", "true"},
-    {"sig-proxy", "a kill always reaches the container", "true"},
+    {"sig-proxy", "kill signals are always forwarded to the container", "true"},
     {"use-api-socket", "tasks may not use the agent's logins; use a volume", "false"},
 };
 
@@ -292,7 +292,8 @@ Result<void> apply_host(const std::string& value, DockerBody& body) {
 
 Result<void> apply_label(const std::string& value, DockerBody& body) {
   const std::string key = cut_at(value, '=').first;
-  if (key == kAgentLabel || key == kFolderLabel) return refuse("the agent sets " + key);
+  if (key == kAgentLabel || key == kFolderLabel)
+    return refuse("the label " + key + " is reserved for the agent");
   return add_pair("Labels", value, body.top);
 }
 
@@ -323,7 +324,8 @@ Result<void> apply_memory(const std::string& value, DockerBody& body) {
 }
 
 Result<void> set_health_test(const std::vector<std::string>& test, DockerBody& body) {
-  if (body.health.has("Test")) return refuse("expected only one health-cmd or no-healthcheck");
+  if (body.health.has("Test"))
+    return refuse("only one health-cmd or no-healthcheck parameter is allowed");
   body.health.set_texts("Test", test);
   return {};
 }
@@ -385,7 +387,8 @@ Result<void> apply_parameter(const std::string& name, const std::string& value, 
     if (parameter.name == name) return prefix_error(name, check_fixed(parameter, value));
   }
   if (name != keeper_protocol::kEnvFile && name != keeper_protocol::kLabelFile) {
-    return prefix_error(name, refuse("unknown; expected the long name of a `docker run` flag"));
+    return prefix_error(name,
+                        refuse("unknown parameter; expected the long name of a `docker run` flag"));
   }
   body.add_order(name, value);
   return {};

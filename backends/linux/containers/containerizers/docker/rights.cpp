@@ -67,7 +67,8 @@ struct RightsByParameters {
 Result<void> check_rights(const api::Container& wants, const RightsByParameters& asked,
                           const DockerOptions& options) {
   if (asked.privileged && (wants.capabilities || wants.bounding || !wants.seccomp.empty())) {
-    return refuse("privileged: expected no capabilities and no seccomp profile in linux_info");
+    return refuse(
+        "privileged: cannot be combined with capabilities or a seccomp profile in linux_info");
   }
   if (options.no_new_privileges && asked.new_privileges.value_or(false)) {
     return prefix_error("security-opt",

@@ -190,7 +190,7 @@ Result<void> set_volumes(const ContainerConfig& container, const std::string& in
     if (volume.driver.empty() || !volume.driver_options.empty()) continue;
     if (!driver.empty() && driver != volume.driver) {
       return refuse("volumes: drivers '" + driver + "' and '" + volume.driver +
-                    "': expected one driver for all volumes");
+                    "': all volumes must use the same driver");
     }
     driver = volume.driver;
     body.host.set_text("VolumeDriver", driver);
@@ -246,7 +246,7 @@ Result<void> apply_mount(const std::string& value, DockerBody& body) {
     } else if (key.starts_with(type + "-")) {
       set = options.set(key, text, body);
     } else if (key != "type") {
-      set = refuse("expected an option for mounts of type " + type);
+      set = refuse("not a valid option for mounts of type " + type);
     }
     if (!set) return refuse("'" + key + "': " + set.error().message);
   }

@@ -12,7 +12,9 @@ namespace meseta {
 
 Result<void> plan_private_network(const ContainerConfig& container, ContainerPlan& plan) {
   if (!plan.network.folder.empty() || services::parse_ip(container.spec.private_address) == 0)
-    return refuse("expected an address in the private network, and no other network");
+    return refuse(
+        "the container must have an address in the private network, and must not join any other "
+        "network");
   plan.network.folder = NetworkFolder::of(container.id).path();
   plan.network.private_address = container.spec.private_address;
   plan.network.extra_hosts = container.spec.extra_hosts;

@@ -22,7 +22,7 @@ namespace {
 
 constexpr std::size_t kVolumeNameMax = 255;
 constexpr const char* kVolumeNameRule =
-    "up to 255 letters, digits and _.- beginning with a letter or a digit";
+    "up to 255 letters, digits, '_', '.' and '-', beginning with a letter or a digit";
 
 bool is_plain_volume_name(const std::string& name) {
   const auto letter = [](unsigned char each) { return std::isalnum(each) != 0; };
@@ -55,7 +55,8 @@ Result<void> check_driver_options(const api::Container::Volume& volume, bool roo
   for (const auto& [key, value] : volume.driver_options) {
     const std::string field = "driver_options: '" + key + "' ";
     if (!keys.insert(key).second) return refuse(field + "is given twice");
-    if (volume.path.starts_with('/')) return refuse(field + "needs a name that is not a path");
+    if (volume.path.starts_with('/'))
+      return refuse(field + "cannot be used when the volume's name is a path");
     const bool listed =
         key.find(',') == std::string::npos &&
         ("," + options.user_options + ",").find("," + key + ",") != std::string::npos;
@@ -70,7 +71,7 @@ Result<void> check_driver_options(const api::Container::Volume& volume, bool roo
 Result<void> extract_named_volume(api::Container::Volume& volume, const ContainerConfig& container,
                                   const NamedVolumeOptions& options, NamedVolumes& taken) {
   const bool root = has_agent_rights(container);
-  if (volume.path.empty()) return refuse("name: is empty");
+  if (volume.path.empty()) return refuse("name: must not be empty");
   TRY(check_driver_options(volume, root, options));
   if (container.spec.type == api::Container::Type::Docker) return {};
   // An absolute path is a host path regardless of the driver, as in `docker run --volume`.
@@ -115,7 +116,8 @@ Result<void> admit_to_volume(const std::string& path, const std::string& role, b
   for (std::string each; roles >> each;) {
     if (each == role) return {};
   }
-  return refuse("belongs to another role; choose another name, or add '" + role + "' to " + path);
+  return refuse("the volume belongs to another role; choose another name, or add '" + role +
+                "' to " + path);
 }
 
 std::uint64_t mount_of(const std::string& path) {

@@ -35,8 +35,8 @@ Result<VolumePlugin> plugin_at(std::string url, const JsonValue& tls) {
   }
   if ((scheme != "tcp" && scheme != "http" && scheme != "https") || !is_address(address)) {
     return refuse(
-        "expected the address unix://PATH with at most 107 bytes, or tcp://, http:// or https:// "
-        "and HOST:PORT");
+        "expected the address unix://PATH (with a PATH of at most 107 bytes), tcp://HOST:PORT, "
+        "http://HOST:PORT or https://HOST:PORT");
   }
   if (scheme != "https") return VolumePlugin{.address = address};
   auto loaded =
@@ -59,7 +59,7 @@ Result<VolumePlugin> read_plugin_file(const std::string& path, const struct stat
   const auto json = parse_json(utf8_text(*text));
   TRY(json);
   const std::string& url = plugin_field(*json, "Addr").text;
-  if (url.empty()) return refuse("expected an object with Addr");
+  if (url.empty()) return refuse("expected a JSON object with the field Addr");
   return plugin_at(url, plugin_field(*json, "TLSConfig"));
 }
 

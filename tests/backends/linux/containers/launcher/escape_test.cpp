@@ -44,13 +44,14 @@ TEST(Escape, NoPathOfAContainerLeadsOut) {
   const struct {
     std::string container;
     const char* why;
-  } tries[]{{volume("/mnt/../etc", "own"), "expected an absolute path below / without .."},
-            {volume("/mnt", ".."), " without .."},
-            {volume("/mnt", "own/../../x"), " without .."},
-            {volume("/mnt", "/var/../etc"), " without .."},
+  } tries[]{{volume("/mnt/../etc", "own"),
+             "expected an absolute path other than '/' that does not contain '..'"},
+            {volume("/mnt", ".."), " without '..'"},
+            {volume("/mnt", "own/../../x"), " without '..'"},
+            {volume("/mnt", "/var/../etc"), " without '..'"},
             {R"("volumes": [{"mode": "RW", "container_path": "/mnt", "source": {
                  "type": "SANDBOX_PATH", "sandbox_path": {"type": "SELF", "path": "../x"}}}])",
-             " without .."},
+             " without '..'"},
             {image(".."), "expected a name"},
             {image("../theirs"), "expected a name"},
             {profile("../profile"), "expected the name of a file"}};

@@ -174,7 +174,7 @@ TEST_P(ArchiveStreamsTest, AClientNoticesAFailureInTheMiddle) {
     std::filesystem::resize_file(from_.folder + "/file", 1);
     return ErrorOr<void>();
   };
-  EXPECT_THAT(download(shrink), ::testing::HasSubstr("lost before the end of the answer"));
+  EXPECT_THAT(download(shrink), ::testing::HasSubstr("lost before the response was complete"));
   EXPECT_EQ(await(served_), "here: 'file': it changed while it was being read");
 }
 

@@ -121,7 +121,7 @@ Result<void> add_cards(const DevicePlan& devices, DockerEngine& engine, JsonValu
     return refuse("gpus: " +
                   (edits.engine_only_edits.empty() ? "hook " + edits.hooks.front().program
                                                    : edits.engine_only_edits.front()) +
-                  " cannot be applied; it needs an engine with CDI that reads " +
+                  " cannot be applied; it requires a Docker engine that supports CDI and reads " +
                   cards.front().file);
   }
   for (const std::uint32_t group : edits.groups) {

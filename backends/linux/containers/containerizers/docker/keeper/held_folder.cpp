@@ -71,7 +71,7 @@ bool HeldFolder::may_replace_folder() const {
 // The mount's source is opened without following symbolic links. The Docker engine resolved that
 // path long ago, so someone may have planted a link in it since.
 Result<std::string> HeldFolder::copy_to_mount() const {
-  if (geteuid() != 0) return refuse("the agent is not root");
+  if (geteuid() != 0) return refuse("the agent is not running as root");
   const Descriptor mount =
       open_without_links(Descriptor(open("/", O_PATH | O_CLOEXEC)), "." + mount_source);
   if (mount.get() < 0) return refuse(mount_source + ": " + strerror(errno));

@@ -67,7 +67,8 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
       folder.read_only = with_subpath->read_only;
       folder.mount = init::open_subpath(*with_subpath);
     } else {
-      if (geteuid() != 0 && !folder.read_only) return folder.refusal("the agent is not root");
+      if (geteuid() != 0 && !folder.read_only)
+        return folder.refusal("the agent is not running as root");
       TRY(check_nothing_held(folder.host_path(), engine));
       // If the folder cannot be created, the following open() fails and reports the reason.
       std::error_code ignored;
@@ -77,8 +78,9 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
     if (folder.mount.get() < 0) return folder.refusal(strerror(errno));
     if (const std::string copy = displaced_copy(folder.mount, inner); !copy.empty()) {
       return refuse("an earlier instance had different files at " + folder.target +
-                    ", which are in " + copy + " beside " + folder.host_path() +
-                    "; put the files that you want there, and rename the copy");
+                    ", which were saved in " + copy + " next to " + folder.host_path() +
+                    "; put the files that you want to keep in " + folder.host_path() +
+                    ", then rename the copy");
     }
     if (!folder.read_only) Descriptor(init::make_beneath(folder.mount.get(), inner, true, 0755));
     folder.own = open_without_links(folder.mount, inner);

@@ -7,9 +7,11 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
+#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <utility>
@@ -136,8 +138,8 @@ Result<void> prepare_volumes(const ContainerPlan& plan, const KeeperArguments& o
       const std::string source = std::filesystem::path(path + "/").lexically_normal();
       if (!source.starts_with(volume.target + "/")) continue;
       return refuse(
-          volume.error("a Docker parameter uses it as a mount source; expected this mount in "
-                       "container.volumes"));
+          volume.error("a Docker parameter uses it as a mount source; declare this mount in "
+                       "container.volumes instead"));
     }
     const std::string why = init::prepare_volume(plan, volume, user, AT_FDCWD);
     if (!why.empty()) return refuse(why);
@@ -235,7 +237,7 @@ Result<void> Launch::fetch() {
   if (plan_.fetch_command.empty()) return {};
   const init::Fetcher program;
   const pid_t fetcher = fork();
-  if (fetcher < 0) return refuse("too many processes");
+  if (fetcher < 0) return refuse(std::string("cannot start the fetcher: ") + std::strerror(errno));
   if (fetcher == 0) {
     setpgid(0, 0);
     program.exec(plan_, owner_);

@@ -99,7 +99,8 @@ Result<std::string> with_parameter_files(const std::string& request, const Keepe
     TRY(text);
     bytes += text->size();
     if (bytes <= kBytesMax) return add_file(parameter, *text, *all);
-    return refuse("expected at most " + std::to_string(kBytesMax) + " bytes in all files together");
+    return refuse("expected at most " + std::to_string(kBytesMax) +
+                  " bytes in total across all files");
   };
   for (const auto& [parameter, path] : files) {
     const auto added = add(parameter, path);

@@ -22,7 +22,7 @@ void put_all(const JsonValue* texts, const char* field, JsonObject& to) {
 Result<void> create_volumes(const std::string& request, DockerEngine& engine) {
   if (request.find("\"DriverConfig\":") == std::string::npos) return {};
   const auto json = parse_json(request);
-  if (!json) return refuse("a request with volume options: " + json.error().message);
+  if (!json) return refuse("cannot parse a request with volume options: " + json.error().message);
   const JsonValue* const mounts = member_of(json->find("HostConfig"), "Mounts");
   if (mounts == nullptr) return {};
   for (const JsonValue& mount : mounts->items) {

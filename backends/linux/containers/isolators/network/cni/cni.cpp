@@ -105,7 +105,7 @@ Result<void> Cni::prepare(const ContainerConfig& container, ContainerPlan& plan)
   const bool shared = container.spec.shares_networks;
   if (shared && container.spec.hostname != container.spec.executor_hostname) {
     return refuse(
-        "container.hostname: the task shares its executor's network; expected the executor's "
+        "container.hostname: the task shares its executor's network, so it must use the executor's "
         "hostname");
   }
   const CniConfigs configs = CniConfigs::read(options_.config_folder);
@@ -124,7 +124,7 @@ Result<void> Cni::prepare(const ContainerConfig& container, ContainerPlan& plan)
     // it too large.
     if (const auto stored = CniConfig::parse(plan.cni.networks.back().config); !stored) {
       return refuse("network '" + request.name +
-                    "' with the task's NetworkInfo: " + stored.error().message);
+                    "' is invalid once the task's NetworkInfo is added: " + stored.error().message);
     }
   }
   plan.cni.plugins = options_.plugin_folders;

@@ -60,7 +60,7 @@ Result<std::string> name_field(const JsonValue& object, const std::string& field
   };
   if (!name.empty() && name[0] != '.' && std::all_of(name.begin(), name.end(), allowed))
     return name;
-  return refuse(field + ": expected a name of letters, digits, '_', '.' and '-'");
+  return refuse(field + ": expected a name that contains only letters, digits, '_', '.' and '-'");
 }
 
 std::string port_mapping_json(const api::Container::Docker::Port& port) {
@@ -142,7 +142,7 @@ Result<void> CniConfig::add_request(const api::Container::Network& request) {
   }
   if (mapped) return {};
   return refuse("port_mappings: network '" + name +
-                "' has no plugin with the capability portMappings, such as portmap");
+                "' has no plugin with the portMappings capability, such as portmap");
 }
 
 std::string CniConfig::input_of(const Plugin& plugin, const std::string& result) const {

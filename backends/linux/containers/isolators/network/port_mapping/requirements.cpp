@@ -76,8 +76,8 @@ Result<void> check_rate(const BandwidthLimit& limit, const std::string& way,
     const std::string given = flag + ": " + std::to_string(rate) + " bytes per second: ";
     if (rate != 0 && rate < kRateMin) return refuse(given + "expected 0, or at least 1KB");
     if (rate <= speed) continue;
-    return refuse(given + "the network interface " + link.name + " carries only " +
-                  std::to_string(speed));
+    return refuse(given + "the network interface " + link.name + " supports only " +
+                  std::to_string(speed) + " bytes per second");
   }
   return {};
 }
@@ -123,8 +123,8 @@ Result<void> check_ports(const PortMappingOptions& options) {
   const std::uint32_t size = options.ephemeral_ports_per_container;
   if (ephemeral.empty()) {
     return refuse(
-        "the agent needs the resource ephemeral_ports, as in "
-        "--resources 'ephemeral_ports:[32768-57343]'");
+        "the agent needs the ephemeral_ports resource, as in --resources "
+        "'ephemeral_ports:[32768-57343]'");
   }
   if (!std::has_single_bit(size) || size < kEphemeralPortsMin) {
     return refuse("--ephemeral-ports-per-container: '" + std::to_string(size) +
@@ -139,7 +139,7 @@ Result<void> check_ports(const PortMappingOptions& options) {
                        "change the resource, or the sysctl net.ipv4.ip_local_port_range"));
   }
   TRY(check_disjoint(ephemeral, Ranges({{0, 1'023}}), "ephemeral_ports and the privileged ports",
-                     "begin at 1024 or above"));
+                     "start the range at 1024 or above"));
   TRY(check_disjoint(ephemeral, ports, "ephemeral_ports and ports", "change one of the resources"));
   if (!whole_blocks_of(ephemeral, size).empty()) return {};
   return refuse("ephemeral_ports " + to_string(ephemeral) + " has no block of " +
@@ -165,9 +165,10 @@ Result<void> check_rate_sampling(const PortMappingOptions& options) {
   if (!options.samples_rates || (options.rate_window > options.rate_interval &&
                                  options.rate_window / options.rate_interval <= kRateSamplesMax))
     return {};
-  return refuse("--network-rate-statistics-window: expected more than one interval and at most " +
-                std::to_string(kRateSamplesMax) +
-                " intervals; change this flag or --network-rate-statistics-interval");
+  return refuse(
+      "--network-rate-statistics-window: the window must be longer than one interval and at most " +
+      std::to_string(kRateSamplesMax) +
+      " intervals long; change this flag or --network-rate-statistics-interval");
 }
 
 Result<void> check_rates(const PortMappingOptions& options, const netlink::Link& link) {
