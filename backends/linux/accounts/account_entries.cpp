@@ -169,7 +169,7 @@ Result<Accounts> read_accounts_copy(const std::string& text) {
   simdjson::dom::parser parser;
   Json copy;
   if (parser.parse(text).get(copy) != simdjson::SUCCESS || !json_at(copy, kHeadEntry))
-    return refuse("it is not a copy of the accounts");
+    return refuse("it does not contain a copy of the accounts");
   RegistryEntries entries;
   for (const auto& [name, entry] : members_in(copy, "")) entries[name] = value_text(entry);
   return accounts_in(entries);

@@ -65,7 +65,8 @@ std::string id_of(const std::string& hash) { return hash.substr(0, kIdDigits); }
 
 Result<void> check_machine_name(const std::string& name) {
   if (is_word(name, "-._")) return {};
-  return refuse(quote_input(name) + ": expected a hostname of at most 64 letters, digits, . and -");
+  return refuse(quote_input(name) +
+                ": expected a hostname of at most 64 characters: letters, digits, '.' and '-'");
 }
 
 const Account* Accounts::find(std::string_view principal) const {
@@ -121,7 +122,9 @@ void Accounts::note_revoked(const Account& account, const Login& login) {
 
 ErrorOr<void> Accounts::set(const std::string& name, const Rights& rights) {
   if (!is_word(name, "-._@") || is_machine(rights.role)) {
-    return invalid(quote_input(name) + ": expected a name of at most 64 letters, digits and -._@");
+    return invalid(
+        quote_input(name) +
+        ": expected a name of at most 64 characters: letters, digits, '-', '.', '_' and '@'");
   }
   if (const auto valid = validate(rights); !valid) return invalid(valid.error().message);
   std::size_t others = 0;
@@ -287,14 +290,14 @@ ErrorOr<void> Accounts::check_new_machine(Role role, const std::string& name,
         std::abs(other->machine.port - machine.port) >= Machine::kPorts) {
       continue;
     }
-    return invalid("the machine " + other->machine_name() + " has the address " +
+    return invalid("the machine " + other->machine_name() + " already uses the address " +
                    other->machine.master_address() + " and the next three ports; choose another " +
                    "--port, or run `meseta machine remove " + other->machine_name() + "`");
   }
   if (role == Role::Master && masters().size() >= kMastersMax)
     return invalid("a cluster has at most " + std::to_string(kMastersMax) + " masters");
   if (role == Role::Agent && !machine.has_agent)
-    return invalid("--no-agent needs a token for a master");
+    return invalid("--no-agent requires a master token");
   if (all.size() >= kMachinesMax + kAccountsMax)
     return invalid("the cluster has too many machines");
   return {};

@@ -91,7 +91,7 @@ Result<std::string> signed_certificate(X509* certificate, X509* issuer, EVP_PKEY
     const std::unique_ptr<X509_EXTENSION, OpenSslDeleter<X509_EXTENSION_free>> extension(
         X509V3_EXT_conf_nid(nullptr, &context, id, value.c_str()));
     ERR_clear_error();
-    if (!extension) return refuse("a certificate cannot have '" + value + "'");
+    if (!extension) return refuse("cannot add the extension '" + value + "' to a certificate");
     X509_add_ext(certificate, extension.get(), -1);
   }
   CHECK(X509_sign(certificate, key, EVP_sha256()) > 0);

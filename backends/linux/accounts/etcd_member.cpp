@@ -31,7 +31,7 @@ Result<void> check_etcd_versions(const std::string& own, const std::string& clus
   const auto [own_major, own_minor] = etcd_release_of(own);
   const auto [major, minor] = etcd_release_of(cluster);
   if (own_major != 0 && std::pair(own_major, own_minor) < std::pair(3L, 4L) && major == 0)
-    return refuse("this machine has etcd " + own + ", and a master needs etcd 3.4 or later");
+    return refuse("this machine has etcd " + own + ", but a master needs etcd 3.4 or later");
   if (own_major == 0 || major == 0) return {};
   if (own_major == major && (own_minor == minor || own_minor == minor + 1)) return {};
   const std::string wanted = std::to_string(major) + "." + std::to_string(minor);

@@ -37,7 +37,8 @@ Result<Notice> read_notice(const std::string& text) {
   Notice notice{.masters = texts_in(page, "masters"),
                 .revoked = texts_in(page, "revoked"),
                 .refuses_copies = is_set(page, "refuses_copies")};
-  if (!parse_addresses(join_texts(notice.masters, ","))) return refuse("the notice has no masters");
+  if (!parse_addresses(join_texts(notice.masters, ",")))
+    return refuse("the notice lists no masters");
   for (const auto& [hash, principal] : members_in(page, "scrapers"))
     notice.scrapers.emplace_back(value_text(principal), hash);
   return notice;

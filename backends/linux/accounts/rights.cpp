@@ -99,7 +99,7 @@ Result<void> validate(const Rights& rights) {
                   " cannot be combined with other rights");
   }
   if (rights.namespaces.empty() && rights.roles.empty())
-    return refuse("expected one of --deploy, --roles, --admin, --viewer and --metrics");
+    return refuse("expected one of --deploy, --roles, --admin, --viewer or --metrics");
   for (const GrantedList& list : kGrantedLists) {
     const auto valid = check_granted(list, rights.*list.names);
     if (!valid) return refuse(std::string(list.flag) + ": " + valid.error().message);

@@ -81,11 +81,12 @@ bool can_be_granted(const Rights& rights) {
 
 Result<void> check_access(const std::string& name, const Rights& rights, const TaskAccess& task) {
   if (rights.private_network && !task.in_private_network) {
-    return refuse(task.is_service_or_job
-                      ? "an admin requires the private network; expected private_network: true in "
-                        "the file, and no network: host"
-                      : "an admin requires the private network, and this task does not use it; "
-                        "only services and jobs with private_network: true use it");
+    return refuse(
+        task.is_service_or_job
+            ? "an admin has restricted this account to the private network; set `private_network: "
+              "true` in the file, and do not use `network: host`"
+            : "an admin has restricted this account to the private network, but this task does not "
+              "use it; only services and jobs with `private_network: true` do");
   }
   if (is_unlimited(rights)) return {};
   Rights wanted = rights;

@@ -34,7 +34,7 @@ void add_volume(const api::Container::Volume& volume, const Names& linkless, boo
     // The Docker engine follows symbolic links as root, and a fetched archive or another task may
     // have created such a link in the sandbox.
     to.privileges.emplace_back(
-        "volumes: with Docker, a part of the sandbox that is not a persistent volume");
+        "volumes: with Docker, mounting a sandbox path that is not a persistent volume");
   }
 }
 
@@ -179,7 +179,7 @@ void drop_ungranted_sysctls(const Rights& rights, services::ServiceSpec& spec) {
   });
   if (names.empty()) return;
   spec.terms.warnings.push_back("it runs without its sysctls " + names +
-                                ", for which its account needs --privileged");
+                                ", because setting them requires an account with --privileged");
 }
 
 void limit_launches(const Account* account, const FrameworkInfo& framework, bool is_namespace,

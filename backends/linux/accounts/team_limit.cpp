@@ -24,14 +24,14 @@ Result<TeamLimit> changed_limit(TeamLimit limit, std::string_view text) {
     const auto name = parse_resource_name(entry.substr(0, colon));
     const auto amount = parse_quantity(value);
     if (!name || (!amount && value != "none")) {
-      return refuse(quote_input(entry) +
-                    ": expected a name and a number or none, as in 'cpus:4;mem:8192', with mem and "
-                    "disk in MB");
+      return refuse(
+          quote_input(entry) +
+          ": expected NAME:NUMBER or NAME:none, as in 'cpus:4;mem:8192', with mem and disk in MB");
     }
     if (const auto meant = kMisnamed.find(name->view()); meant != kMisnamed.end())
       return refuse(quote_input(meant->first) + " would limit nothing; expected " + meant->second);
     if (!named.emplace(name->view()).second)
-      return refuse(quote_input(name->view()) + " is listed twice; expected it once");
+      return refuse(quote_input(name->view()) + " is listed twice; list each resource only once");
     if (amount) {
       limit[std::string(name->view())] = *amount;
     } else {

@@ -62,7 +62,7 @@ Result<Ticket> TicketReader::read(std::string_view bearer, std::int64_t now) con
   if (ticket.server != server) return refuse("The ticket is for " + ticket.server);
   if (ticket.expires_at <= now) {
     return refuse("The ticket expired " + std::to_string(now - ticket.expires_at) +
-                  " s ago; if it is new, the clocks of this machine and the leader differ");
+                  " s ago; if it was just issued, this machine's clock differs from the leader's");
   }
   return ticket;
 }

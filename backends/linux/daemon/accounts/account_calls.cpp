@@ -40,7 +40,7 @@ Result<void> check_resources_exist(const Master& master, const std::string& text
         (master.leading() && master.allocator()->capacity().get(name) > Quantity{}))
       continue;
     return refuse("--resources: no agent has the resource " + quote_input(name.view()) +
-                  "; expected one such as cpus, mem, disk or gpus");
+                  "; expected a resource such as cpus, mem, disk or gpus");
   }
   return {};
 }
@@ -79,9 +79,10 @@ Result<Invitation> asked_invitation(const CallParts& parts, const Call& call) {
   const std::int64_t span = integer_in(call->body, "seconds").value_or(kTokenSeconds);
   const std::int64_t uses =
       integer_in(call->body, "uses").value_or(role == Role::Agent ? kTokenUsesMax : 1);
-  if (span < 1 || span > kTokenSecondsMax) return refuse("seconds: expected 1 to 366 days");
+  if (span < 1 || span > kTokenSecondsMax)
+    return refuse("seconds: expected a lifetime from 1 second to 366 days");
   if (uses < 1 || uses > kTokenUsesMax) return refuse("uses: expected 1 to 1000000");
-  if (role == Role::Master && uses > 1) return refuse("a token for a master works only once");
+  if (role == Role::Master && uses > 1) return refuse("a token for a master can be used only once");
   if (role == Role::Master && parts.record.store == StoreKind::Folder &&
       !parts.keeper.accounts().masters().empty()) {
     return refuse("this cluster keeps its registry in SQLite, so it can have only one master");
@@ -153,7 +154,7 @@ void limit_account(const CallParts& parts, const Call& call) {
 void remove_account(const CallParts& parts, const Call& call) {
   const std::string name = call->text("name");
   if (name.starts_with(kMachinePrefix))
-    return call->fail({{"for a machine, use `meseta machine remove`"}, ErrorKind::Invalid});
+    return call->fail({{"to remove a machine, use `meseta machine remove`"}, ErrorKind::Invalid});
   change_then(
       parts.keeper, call, [=](Accounts& accounts) { return accounts.remove(name); },
       [=] { call->log(parts.log, name), call->answer(); });

@@ -7,7 +7,7 @@ std::optional<HttpResponse> Gate::refusal(const Route& route, std::optional<Role
   if (route.admits(role)) return std::nullopt;
   if (role) {
     return refused(403, "Not authorized: an account with the role " + std::string(name_of(*role)) +
-                            " may not use this route; an admin can");
+                            " may not use this endpoint; use an admin account");
   }
   HttpResponse response = refused(401, why_unknown);
   response.headers.emplace_back("WWW-Authenticate", kChallenge);

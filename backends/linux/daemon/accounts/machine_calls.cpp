@@ -103,7 +103,7 @@ void answer_join(const CallParts& parts, const Call& call, const Account& accoun
 const Account* calling_machine(const CallParts& parts, const Call& call) {
   const Account* const account = parts.keeper.accounts().find(call->caller());
   if (account != nullptr && is_machine(account->rights.role)) return account;
-  call->fail({{"This route is only for machines"}, ErrorKind::Invalid});
+  call->fail({{"Only machine accounts can use this endpoint"}, ErrorKind::Invalid});
   return nullptr;
 }
 
@@ -264,18 +264,19 @@ void probe_machine(const CallParts& parts, const Call& call) {
   const auto tls = Tls::load({.authorities = parts.folder.file("ca.pem")});
   if (!tls) return call->fail(tls.error());
   const std::string address = account->machine.address_at(call->text("part") == "master" ? 0 : 1);
-  async_get(parts.reactor,
-            {.address = address,
-             .target = "/health",
-             .caller = {.tls = *tls},
-             .body_bytes_max = 1'024,
-             .timeout = kReachTimeout},
-            [call, address](const ErrorOr<HttpResponse>& answer) {
-              if (answer) return call->answer();
-              call->fail({{"the leader cannot reach this machine at " + address + ": " +
-                           answer.error().message + "; open that port, or name another --ip"},
-                          ErrorKind::Invalid});
-            });
+  async_get(
+      parts.reactor,
+      {.address = address,
+       .target = "/health",
+       .caller = {.tls = *tls},
+       .body_bytes_max = 1'024,
+       .timeout = kReachTimeout},
+      [call, address](const ErrorOr<HttpResponse>& answer) {
+        if (answer) return call->answer();
+        call->fail({{"the leader cannot reach this machine at " + address + ": " +
+                     answer.error().message + "; open that port, or specify a different --ip"},
+                    ErrorKind::Invalid});
+      });
 }
 
 void add_member(const CallParts& parts, const Call& call) {
@@ -296,7 +297,7 @@ void add_member(const CallParts& parts, const Call& call) {
       for (const EtcdMember::Entry& other : members) {
         if (!other.is_learner) continue;
         if (has_name(joining, other.peer_url))
-          return refuse_as(ErrorKind::Unavailable, other.peer_url + " is joining at the moment");
+          return refuse_as(ErrorKind::Unavailable, other.peer_url + " is currently joining");
         TRY(etcd.remove(other));
       }
       TRY(etcd.add_learner(own));

@@ -185,8 +185,9 @@ Result<void> MasterGate::check_agent(const std::string& principal, const Registe
   if (!greeting.info || greeting.info->hostname.view() != account->machine_name() ||
       greeting.info->ip.str() + ":" + greeting.info->port.str() !=
           account->machine.agent_address()) {
-    const auto refusal = refuse("it has joined with the hostname " + account->machine_name() +
-                                " and the address " + account->machine.agent_address());
+    const auto refusal =
+        refuse("it must use the hostname " + account->machine_name() + " and the address " +
+               account->machine.agent_address() + ", with which it joined");
     if (greeting.info) follow_announced_address(*account, *greeting.info);
     return refusal;
   }

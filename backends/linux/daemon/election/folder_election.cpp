@@ -80,7 +80,7 @@ Result<std::unique_ptr<FolderElection>> FolderElection::enter(Reactor& reactor, 
   if (!sight->lock && !options.standby) {
     return refuse(
         leader_lock_path(folder, sight->number) +
-        ": another process holds it; with --standby a master waits until that process ends");
+        ": another process holds this lock; use --standby to wait until that process exits");
   }
   std::unique_ptr<FolderElection> election(
       new FolderElection(reactor, log, std::move(folder), options));

@@ -21,7 +21,7 @@ class WatchedRegistry final : public RecordSink {
 
   Result<void> append(std::span<const std::string> records, Epoch epoch) override {
     return writes_->watch([&]() -> Result<void> {
-      if (abandoned_) return refuse("this master no longer leads");
+      if (abandoned_) return refuse("this master is no longer the leader");
       return registry_->append(records, epoch);
     });
   }

@@ -129,7 +129,7 @@ std::string StoreElection::wait_reason() const {
                        election_entries_.front().token != token_ &&
                        election_entries_.front().token != used_token_;
   if (probe_.has_ended() || was_own) {
-    return "the master at " + first_ + " has ended, and its session has not timed out yet";
+    return "the master at " + first_ + " has exited, but its session has not timed out yet";
   }
   if (!latest_error_.empty()) return latest_error_;
   return role_ == Role::Preparing ? "this master is loading the registry" : "";

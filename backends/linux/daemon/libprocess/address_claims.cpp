@@ -21,13 +21,13 @@ bool network_has(V0Options::Network network, std::uint32_t ip) {
 
 Result<void> AddressClaims::check(const Messenger::Incoming& message, const Pid& claimed) const {
   const auto refusal = [&](const std::string& why) {
-    return refuse("the sender claims " + claimed.address() + ", " + why);
+    return refuse("the sender claims the address " + claimed.address() + ", " + why);
   };
   if (network_has(kUnspecifiedNetwork, claimed.ip) || network_has(kMulticastNetwork, claimed.ip) ||
       claimed.ip == UINT32_MAX) {
-    return refusal("which is not the address of one host; set its LIBPROCESS_IP");
+    return refusal("which does not identify a single host; set its LIBPROCESS_IP");
   }
-  if (is_daemon(claimed)) return refusal("which is this daemon");
+  if (is_daemon(claimed)) return refusal("which belongs to this daemon");
   if (claimed.ip == message.peer_ip || is_in_networks(claimed.ip)) return {};
   if (message.local && is_local_ip(claimed.ip)) return {};
   return refusal(

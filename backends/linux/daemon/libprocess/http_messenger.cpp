@@ -99,7 +99,7 @@ void HttpMessenger::handle(const MessageHead& head, const HttpRequest& request,
   } else {
     record_drop(head, request.peer_ip,
                 "this daemon has no process '" + std::string(head.receiver) + "'");
-    answer = refused(404, "This daemon has no such process");
+    answer = refused(404, "This daemon has no process with that name");
   }
   answer.silent = !head.wants_answer;
   exchange->answer(std::move(answer));

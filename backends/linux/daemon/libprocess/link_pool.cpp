@@ -115,12 +115,12 @@ Result<void> LinkPool::connect(Channel& channel) {
   const auto there = connections_to_.find(channel.host());
   if (there != connections_to_.end() && there->second >= options_.address_connections_max &&
       !make_room(channel, true)) {
-    return refuse("its address has " + std::to_string(options_.address_connections_max) +
-                  " connections already; see --v0-address-connections-max");
+    return refuse("there are already " + std::to_string(options_.address_connections_max) +
+                  " connections to this address; see --v0-address-connections-max");
   }
   if (connections_ >= options_.connections_max && !make_room(channel, false)) {
-    return refuse("there are " + std::to_string(connections_) +
-                  " connections already; see --v0-connections-max");
+    return refuse("there are already " + std::to_string(connections_) +
+                  " connections; see --v0-connections-max");
   }
   ++connections_;
   ++connections_to_[channel.host()];
@@ -146,7 +146,9 @@ bool LinkPool::make_room(const Channel& channel, bool at_its_address) {
     return !other->linked && (!at_its_address || other->host() == channel.host());
   });
   if (spare == channels_.end()) return false;
-  end(**spare, "there are too many connections, and a link has taken its place");
+  end(**spare,
+      "there are too many connections, so this temporary connection was closed in favor of a "
+      "persistent one");
   return true;
 }
 

@@ -31,7 +31,8 @@ Result<Pid> Pid::parse(std::string_view text, std::uint32_t ip_of_names) {
   if (colon == std::string_view::npos) return refuse("expected a pid of the form ID@IP:PORT");
   if (!is_pid_part(text.substr(0, at))) {
     return refuse(
-        "the id of a pid: expected 1 to 255 letters, digits and ()-_.~, not starting with a dot");
+        "invalid id in the pid: expected 1 to 255 letters, digits and ()-_.~, not starting with a "
+        "dot");
   }
   Pid pid{.id = std::string(text.substr(0, at)), .ip = ip_of_names};
   const std::string_view host = text.substr(at + 1, colon - at - 1);
@@ -39,12 +40,12 @@ Result<Pid> Pid::parse(std::string_view text, std::uint32_t ip_of_names) {
     pid.ip = *ip;
   } else if (ip_of_names == 0 || !is_pid_part(host) ||
              host.find_first_not_of("0123456789.") == std::string_view::npos) {
-    return refuse("the host of a pid: expected an IPv4 address");
+    return refuse("invalid host in the pid: expected an IPv4 address");
   }
   const char* const end = text.data() + text.size();
   const auto read = std::from_chars(text.data() + colon + 1, end, pid.port);
   if (read.ec != std::errc() || read.ptr != end || pid.port == 0) {
-    return refuse("the port of a pid: expected a number from 1 to 65535");
+    return refuse("invalid port in the pid: expected a number from 1 to 65535");
   }
   return pid;
 }

@@ -49,7 +49,7 @@ constexpr auto kConditionEvents = std::to_array<ConditionEvent>({
     {"copy_took_over", services::kWarningSeverity, "{identity}",
      "the refused machine at {address} has taken over as {identity}, with its own data; the other "
      "machine did not respond, and may still be running its tasks",
-     "switch the other machine off, or start its agent, which then ends those tasks", "",
+     "switch the other machine off, or start its agent, which will then end those tasks", "",
      minutes(60)},
     {"flag_without_effect", services::kWarningSeverity, "{flag}", "{flag} has no effect: {why}"},
     {"firewall_not_checked", services::kWarningSeverity, "",
@@ -64,7 +64,7 @@ constexpr auto kConditionEvents = std::to_array<ConditionEvent>({
     {"teams_not_apart", services::kWarningSeverity, "", "{why}"},
     {"open_to_local_users", services::kWarningSeverity, "", "{why}"},
     {"registry_of_earlier_release", services::kWarningSeverity, "",
-     "its registry has the format of an earlier release",
+     "its registry uses the format of an earlier release",
      "when all masters are upgraded, start them with {upgrade_with}"},
 });
 

@@ -25,10 +25,11 @@ void PreemptionLog::log_election() {
   if (master_.options().preemption.enabled) return;
   master_.allocator()->quotas().for_each([&](const Text& role, const Quota& quota) {
     if (!quota.lend) return;
-    log_.write(
-        LogLevel::Warning, "lending_off",
-        {{"role", role.str()},
-         {"why", "this master has no --preemption, so nothing is lent and no loan is taken back"}});
+    log_.write(LogLevel::Warning, "lending_off",
+               {{"role", role.str()},
+                {"why",
+                 "this master runs without --preemption, so no resources are lent and no loans are "
+                 "reclaimed"}});
   });
 }
 

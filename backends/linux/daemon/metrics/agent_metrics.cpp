@@ -38,7 +38,7 @@ void write_executor_metrics(const Agent& agent, const std::vector<CompletedTask>
   out.add(kExecutorsByState, {"running"}, running);
   out.add(kExecutorsByState, {"terminating"}, terminating);
   out.add({"slave/frameworks_active", "agent_frameworks",
-           "Frameworks with a task or an executor here."},
+           "Frameworks with a task or an executor on this agent."},
           {}, frameworks.size());
 }
 

@@ -13,16 +13,16 @@ namespace {
 void write_computer_metrics(MetricWriter& out) {
   struct sysinfo about {};
   sysinfo(&about);
-  out.add({"system/cpus_total", "system_cpus", "Processors of the machine."}, {},
+  out.add({"system/cpus_total", "system_cpus", "Number of CPUs on the machine."}, {},
           std::thread::hardware_concurrency());
   const std::array spans{"1min", "5min", "15min"};
   for (std::size_t i = 0; i < spans.size(); ++i) {
     out.add({"system/load_{span}", "system_load", "Load average of the machine."}, {spans[i]},
             Quantity{static_cast<std::int64_t>(about.loads[i] * 1'000 / (1U << SI_LOAD_SHIFT))});
   }
-  out.add({"system/mem_total_bytes", "system_memory_bytes", "Memory of the machine."}, {},
+  out.add({"system/mem_total_bytes", "system_memory_bytes", "Total memory on the machine."}, {},
           about.totalram * about.mem_unit);
-  out.add({"system/mem_free_bytes", "system_memory_free_bytes", "Free memory of the machine."}, {},
+  out.add({"system/mem_free_bytes", "system_memory_free_bytes", "Free memory on the machine."}, {},
           about.freeram * about.mem_unit);
 }
 
@@ -57,8 +57,8 @@ void CommonMetrics::write(MetricWriter& out) const {
                        out);
   write_computer_metrics(out);
   if (out.format() == MetricFormat::Prometheus) {
-    out.add({"{version}", "build_info", "Always 1. The label has the version."}, {MESETA_VERSION},
-            1);
+    out.add({"{version}", "build_info", "Always 1. The label contains the version."},
+            {MESETA_VERSION}, 1);
   }
 }
 

@@ -149,13 +149,13 @@ void MasterCounters::write(MetricWriter& out) const {
   for (const auto& [end, count] : reasons_) {
     const auto& [state, source, reason] = end;
     out.add({"master/task_{state}/source_{source}/reason_{reason}", "master_task_end_reasons_total",
-             "Tasks that have ended with a reason."},
+             "Ended tasks whose status includes a reason."},
             {metric_word(to_string(state)), status_word(to_string(source), out.format()),
              status_word(to_string(reason), out.format())},
             count);
   }
   out.add({"allocator/mesos/allocation_runs", "allocator_runs_total",
-           "Times the master looked for offers to make."},
+           "Allocation runs, in which the master looks for offers to make."},
           {}, master_.stats().runs);
   out.add({"allocator/mesos/allocation_run_ms", "allocator_run_seconds",
            "Duration of an allocation run."},
@@ -190,9 +190,9 @@ void MasterCounters::write_messages(MetricWriter& out) const {
 
 void MasterCounters::write_removals(MetricWriter& out) const {
   const MasterStats& stats = master_.stats();
-  constexpr Metric kUnreachable{"master/slave_unreachable_{step}",
-                                "master_agent_unreachable_steps_total",
-                                "Agents that were due to be marked unreachable, and the outcomes."};
+  constexpr Metric kUnreachable{
+      "master/slave_unreachable_{step}", "master_agent_unreachable_steps_total",
+      "Attempts to mark an agent unreachable: scheduled, completed or canceled."};
   out.add(kUnreachable, {"scheduled"}, unreachable_scheduled_);
   out.add(kUnreachable, {"completed"}, stats.agents_unreachable);
   out.add(kUnreachable, {"canceled"}, unreachable_canceled_);

@@ -42,11 +42,11 @@ void write_peer_metrics(const Metric& by_state, const PeerCounts& peers, MetricW
 void write_peer_metrics(const Master& master, MetricWriter& out) {
   const bool leading = master.leading();
   constexpr Metric kAgentsByState{"master/slaves_{state}", "master_agents",
-                                  "Agents of the cluster."};
+                                  "Agents in the cluster."};
   write_peer_metrics(kAgentsByState, leading ? count_agents(master) : PeerCounts(), out);
   out.add(kAgentsByState, {"unreachable"}, leading ? master.registry().unreachable().size() : 0);
   write_peer_metrics(
-      {"master/frameworks_{state}", "master_frameworks", "Frameworks of the cluster."},
+      {"master/frameworks_{state}", "master_frameworks", "Frameworks in the cluster."},
       leading ? count_frameworks(master) : PeerCounts(), out);
   out.add({"master/slave_registrations", "master_agent_registrations_total",
            "New agents that registered."},
@@ -214,7 +214,7 @@ void MasterMetrics::write(MetricWriter& out) const {
            "Clients that have subscribed to the operator API."},
           {}, subscribers);
   out.add({"master/http_cache_hits", "master_shared_answers_total",
-           "Page requests that shared the answer to an earlier request."},
+           "Page requests that reused the response to an earlier request."},
           {}, pages_shared);
   write_allocator_metrics(master, common.non_revocable.total, out);
   counters.write(out);
@@ -222,7 +222,7 @@ void MasterMetrics::write(MetricWriter& out) const {
            "Authentication attempts by v0 schedulers."},
           {}, v0_authentications);
   out.add({"registrar/registry_size_bytes", "registry_size_bytes",
-           "Size of all records of the registry."},
+           "Total size of all records in the registry."},
           {}, registry_bytes);
   out.add({"registrar/state_fetch_ms", "registry_read_seconds",
            "Time to read the registry at the latest election."},

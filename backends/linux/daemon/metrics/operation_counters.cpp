@@ -72,13 +72,13 @@ void OperationCounters::write(MetricWriter& out) const {
   auto total = static_cast<std::uint64_t>(std::count_if(
       open_.begin(), open_.end(), [](const auto& entry) { return entry.second.pending; }));
   out.add({"master/operations/pending", "master_operations_pending",
-           "Operations on resources whose agent has not answered."},
+           "Resource operations that the agent has not answered yet."},
           {}, total);
   for (const OperationState state :
        {OperationState::Finished, OperationState::Failed, OperationState::Error,
         OperationState::Dropped, OperationState::Unreachable, OperationState::GoneByOperator}) {
     const std::uint64_t count = ends_[static_cast<std::size_t>(state)];
-    out.add({kKey, "master_operations_ended_total", "Operations on resources that have ended."},
+    out.add({kKey, "master_operations_ended_total", "Resource operations that have ended."},
             {metric_word(to_string(state))}, count);
     total += count;
   }

@@ -13,7 +13,7 @@ void write_preemption_metrics(const Master& master, MetricWriter& out) {
   out.add(kVictims, {"priority"}, stats.tasks_preempted - stats.tasks_preempted_for_loans);
   out.add(kVictims, {"loan"}, stats.tasks_preempted_for_loans);
   constexpr Metric kLost{"master/lost_work_secs/{resource}", "master_lost_work_seconds_total",
-                         "Resources of preempted tasks times their run time."};
+                         "Resources of preempted tasks, multiplied by their run time."};
   out.add(kLost, {"cpus"}, Quantity{static_cast<std::int64_t>(stats.lost_cpu_ms)});
   out.add(kLost, {"gpus"}, Quantity{static_cast<std::int64_t>(stats.lost_gpu_ms)});
   if (!master.leading()) return;
@@ -45,7 +45,7 @@ void write_loan_metrics(const Master& leader, const View& view, MetricWriter& ou
               {role.view(), name.view()}, loans.lent.get(name));
     });
     out.add({"allocator/loans/roles/{role}/paused", "quota_lending_paused",
-             "1 while a framework of the role takes offers without a demand, else 0."},
+             "1 while a framework in the role receives offers without declaring a demand, else 0."},
             {role.view()}, std::uint64_t{loans.paused_by.empty() ? 0U : 1U});
   }
 }

@@ -60,7 +60,7 @@ constexpr std::array<StatusMetric, 10> kStatusMetrics{{
      [](const MetricStatus& status) { return MetricValue(status.waiting); }},
     {"service_failed", "1 if the latest update or run has failed, else 0.",
      [](const MetricStatus& status) { return MetricValue(status.failed ? 1 : 0); }},
-    {"service_update_paused", "1 if an update has failed and waits for a user, else 0.",
+    {"service_update_paused", "1 if an update has failed and is waiting for user action, else 0.",
      [](const MetricStatus& status) {
        return metric_if(!status.job, status.state == "paused" ? 1 : 0);
      }},
@@ -78,14 +78,17 @@ constexpr std::array<StatusMetric, 10> kStatusMetrics{{
 }};
 
 constexpr std::array<MeasuredMetric, kServiceMetrics - kStatusMetrics.size() - 1> kMeasuredMetrics{{
-    {"service_cpus_used", "Processors that its instances use.", &MeasuredService::cpus, true},
-    {"service_cpus_requested", "Processors that its measured instances have asked for.",
+    {"service_cpus_used", "CPUs that the service's instances use.", &MeasuredService::cpus, true},
+    {"service_cpus_requested", "CPUs that the service's measured instances have requested.",
      &MeasuredService::cpus_request, true},
-    {"service_throttled_ratio", "Share of the periods in which its worst container was throttled.",
+    {"service_throttled_ratio",
+     "Fraction of CPU periods in which the service's most throttled container was throttled.",
      &MeasuredService::throttled, true},
-    {"service_memory_used_bytes", "Memory that its instances use, excluding the file cache.",
-     &MeasuredService::memory, false},
-    {"service_memory_requested_bytes", "Memory that its measured instances have asked for.",
+    {"service_memory_used_bytes",
+     "Memory that the service's instances use, excluding the file cache.", &MeasuredService::memory,
+     false},
+    {"service_memory_requested_bytes",
+     "Memory that the service's measured instances have requested.",
      &MeasuredService::memory_request, false},
     {"service_sidecar_restarts", "Sidecar restarts in the running instances.",
      &MeasuredService::sidecar_restarts, false},

@@ -113,7 +113,7 @@ void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
   out.add(kRates, {"egress"}, status.egress_per_cpu);
   out.add(kRates, {"ingress"}, status.ingress_per_cpu);
   constexpr Metric kFetches{"containerizer/fetcher/task_fetches_{outcome}", "agent_fetches_total",
-                            "Launches by the outcome of fetching their files."};
+                            "Launches that fetched files, by fetch outcome."};
   out.add(kFetches, {"succeeded"}, status.fetches_succeeded);
   out.add(kFetches, {"failed"}, status.fetches_failed);
   out.add({"containerizer/fetcher/cache_size_total_bytes", "agent_fetcher_cache_limit_bytes",

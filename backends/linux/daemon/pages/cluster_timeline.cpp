@@ -47,7 +47,7 @@ HttpResponse ClusterTimeline::page(const HttpRequest& request, const Subject& re
   std::uint64_t since = 0;
   const auto read = std::from_chars(given.data(), given.data() + given.size(), since);
   if (!given.empty() && (read.ec != std::errc{} || read.ptr != given.data() + given.size())) {
-    return refused(400, "since: expected whole seconds since 1970");
+    return refused(400, "since: expected a Unix time in whole seconds");
   }
   std::map<ServiceSource::Space, bool> shown;
   std::string body;

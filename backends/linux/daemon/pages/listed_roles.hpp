@@ -15,7 +15,7 @@ struct ListedRoles {
 
   [[nodiscard]] Result<void> check(const Text& role) const {
     if (names.empty() || names.contains(role)) return {};
-    return refuse("role: '" + role.str() + "' is not among the --roles of the master");
+    return refuse("role: '" + role.str() + "' is not listed in the master's --roles");
   }
 };
 

@@ -39,7 +39,9 @@ Result<void> check_parameters(std::string_view path, const HttpRequest& request)
   const auto parts = SummaryParts::of(request);
   TRY(parts);
   if (parts->totals && !(request.parameter("slave_id") + request.parameter("agent")).empty())
-    return refuse("The totals cover all agents; with slave_id or agent, use show=slaves");
+    return refuse(
+        "The totals cover all agents and cannot be filtered; to filter by slave_id or agent, use "
+        "show=slaves");
   return {};
 }
 
@@ -128,7 +130,7 @@ bool MasterPages::make_room() {
 HttpResponse MasterPages::unshared_page(std::string_view path, const HttpRequest& request,
                                         const Subject& reader) {
   if (!make_room())
-    return refused(503, "Too many pages are being written: at most " + std::to_string(kPagesMax) +
+    return refused(503, "Too many pages are being generated: at most " + std::to_string(kPagesMax) +
                             " at the same time");
   const auto writer =
       std::make_shared<PageWriter>(master_, master_history_, clock_, info_, request, reader);

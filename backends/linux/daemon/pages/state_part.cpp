@@ -144,7 +144,7 @@ Result<std::optional<AgentId>> first_agent_of_part(const HttpRequest& request) {
   const std::string name = request.parameter("part");
   if (name == "first") return std::nullopt;
   if (const AgentId id = api::agent_id(name); id.valid()) return id;
-  return refuse("part: expected first, or the next_part of an answer");
+  return refuse("part: expected 'first', or the next_part value from a previous response");
 }
 
 void write_state_part(const Page& page) {

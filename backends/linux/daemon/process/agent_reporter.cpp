@@ -61,9 +61,10 @@ void AgentReporter::report() {
   // would start a Docker engine that an operator has stopped.
   if (abilities.has.contains(Ability::Docker)) {
     const bool has_socket = access(docker_socket_.c_str(), R_OK | W_OK) == 0;
-    abilities.note(Ability::DockerEngine, has_socket,
-                   {docker_socket_ + ": " + (has_socket ? "" : std::strerror(errno)),
-                    "start Docker on that machine, and let the agent use its socket"});
+    abilities.note(
+        Ability::DockerEngine, has_socket,
+        {docker_socket_ + ": " + (has_socket ? "" : std::strerror(errno)),
+         "start Docker on that machine, and give the agent access to the Docker socket"});
   }
   AgentReport next;
   JsonWriter json(next.abilities);

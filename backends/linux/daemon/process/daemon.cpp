@@ -108,8 +108,8 @@ void warn_of_task_acls(const DaemonOptions& options, EventLog& log) {
     return;
   log.write(LogLevel::Warning, "acls_not_for_tasks",
             {{"why",
-              "run_tasks in an agent's --acls restricts only its operator API; to restrict the "
-              "tasks of frameworks, put it in the masters' --acls"}});
+              "run_tasks in an agent's --acls restricts only that agent's operator API; to "
+              "restrict framework tasks, put run_tasks in the masters' --acls"}});
 }
 
 void warn_of_teams(const DaemonOptions& options, EventLog& log) {

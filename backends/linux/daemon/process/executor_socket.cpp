@@ -36,7 +36,7 @@ Result<void> set_executor_socket(DaemonOptions& options) {
 
 Result<void> open_socket_to_all_users(const std::string& path) {
   if (fchmodat(AT_FDCWD, path.c_str(), 0666, AT_SYMLINK_NOFOLLOW) == 0) return {};
-  return refuse("cannot open the socket " + path + " to all users: " + strerror(errno));
+  return refuse("cannot make the socket " + path + " accessible to all users: " + strerror(errno));
 }
 
 std::optional<HttpResponse> restrict_to_executors(const accounts::Route& route, HttpRequest& head) {

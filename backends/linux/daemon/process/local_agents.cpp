@@ -119,8 +119,9 @@ DriverVariables driver_variables(const DaemonOptions& options) {
 
 std::string registration_hint(const DaemonOptions& options) {
   if (!options.v0.enabled) return "; if it speaks the v0 protocol, the agent needs --v0-api";
-  return options.security.executors ? "; --authenticate-http-executors rules out the v0 protocol"
-                                    : "";
+  return options.security.executors
+             ? "; --authenticate-http-executors prevents executors from using the v0 protocol"
+             : "";
 }
 
 std::vector<Ref<TaskInfo>> tasks_of_executor(const Agent& agent, FrameworkId framework,

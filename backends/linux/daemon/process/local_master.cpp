@@ -316,7 +316,8 @@ Result<Election::Tenure> LocalMaster::lead() {
     services_.log.write(
         LogLevel::Warning, "flag_without_effect",
         {{"flag", "--rate-limits"},
-         {"why", "other limits are stored; replace them with `meseta rate-limits set`"}});
+         {"why",
+          "different rate limits are already stored; replace them with `meseta rate-limits set`"}});
   }
   endpoints_.changes().set_registry_encoding(content->encoding);
   api::restore_priorities(content->records);
@@ -374,7 +375,8 @@ HttpResponse LocalMaster::report_page(const accounts::Route& route,
   if (route.path == "/abilities") return reports_->abilities_page(request, reader);
   // Conditions can reveal flags and their values, so they need the right to view flags.
   if (!master_.authorizer().permits(reader, Action::ViewFlags, {}))
-    return refused(403, "Not authorized to view the conditions, which needs view_flags");
+    return refused(
+        403, "Not authorized to view the conditions; this requires the view_flags permission");
   return reports_->conditions_page(address_);
 }
 

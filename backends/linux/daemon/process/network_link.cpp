@@ -46,7 +46,8 @@ NetworkLink::~NetworkLink() { network_->stop(); }
 void NetworkLink::receive(std::string_view bytes) {
   if (auto update = services::read_network_update(bytes))
     return network_->receive(*std::move(update));
-  parts_.log.write(LogLevel::Error, "private_network_failed", {{"why", "an update is damaged"}});
+  parts_.log.write(LogLevel::Error, "private_network_failed",
+                   {{"why", "a network update is damaged"}});
 }
 
 void NetworkLink::send_report() {

@@ -72,7 +72,7 @@ void ReadinessWatch::write(MetricWriter& out) const {
           {}, std::uint64_t{latest_.key});
   if (latest_.log_bytes) {
     out.add({"master/store_log_bytes", "master_store_log_bytes",
-             "Size of the logs and snapshots on the ZooKeeper server where they are largest."},
+             "Largest total size of the logs and snapshots on any ZooKeeper server."},
             {}, *latest_.log_bytes);
   }
   if (!latest_.etcd_usage) return;

@@ -163,18 +163,16 @@ void AgentEndpoint::handle(const HttpRequest& request,
   if (!request.parameter("probe").empty()) return exchange->answer({.status = 204});
   const std::string process = request.parameter("process");
   if (request.header("Upgrade") != "meseta" || process.empty()) {
-    return exchange->answer(
-        refused(400,
-                "Only agents connect here: expected the header `Upgrade: meseta` and the "
-                "parameter `process`"));
+    return exchange->answer(refused(400,
+                                    "This endpoint is only for agents: expected the header "
+                                    "`Upgrade: meseta` and the parameter `process`"));
   }
   const std::string version = request.parameter("version");
   const auto encoding = encoding_of_peer(version);
   if (!encoding) {
-    return exchange->answer(refused(409, "The agent's protocol version is '" + version +
-                                             "'; expected " + peer_version() +
-                                             ", that of this master, or that of the release "
-                                             "before it"));
+    return exchange->answer(refused(
+        409, "The agent's protocol version is '" + version + "'; expected " + peer_version() +
+                 ", which this master uses, or the version of the previous release"));
   }
   Applicant applicant{.claim = {.process = process,
                                 .address = request.peer_ip,

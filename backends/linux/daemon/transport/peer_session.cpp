@@ -188,8 +188,8 @@ void PeerSession::receive(std::string_view frame) {
   Bodies& bodies = reactor_.loop().dispatcher().bodies();
   Body message = decode_message(frame.substr(1), remote_.role, bodies, remote_.encoding);
   if (!message) {
-    log_dropped("received a message of " + std::to_string(frame.size()) +
-                " bytes that is unknown or damaged");
+    log_dropped("received an unknown or damaged message of " + std::to_string(frame.size()) +
+                " bytes");
     return abort();
   }
   // In a registration, replace the principal that the agent claims with the authenticated one.

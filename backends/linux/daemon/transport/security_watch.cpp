@@ -181,7 +181,7 @@ void SecurityWatch::write(MetricWriter& out) const {
              "Number of times that the files were reloaded."},
             {source.name}, source.reloads);
     out.add({"security/{files}/reload_failed", "reload_failed",
-             "1 while the files cannot be used, and their previous content remains in use."},
+             "1 while the files are unusable and their previous content remains in use."},
             {source.name}, std::uint64_t{source.error.empty() ? 0U : 1U});
   }
   for (const Certificate& certificate : certificates_) {

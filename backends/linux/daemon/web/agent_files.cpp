@@ -120,8 +120,9 @@ void AgentFiles::handle(const HttpRequest& request, const Subject& reader,
     return exchange->answer(refused(502, "The agent registered without an address"));
   }
   if (address.starts_with("127.") && !request.local) {
-    return exchange->answer(refused(403, "The agent listens on " + address +
-                                             ", only for clients on its machine; see its --ip"));
+    return exchange->answer(
+        refused(403, "The agent listens on " + address +
+                         ", so it serves only clients on its own machine; check the agent's --ip"));
   }
   relay(address, asked, exchange);
 }

@@ -87,7 +87,7 @@ void PreemptionAnswer::add_victims(Shape& shape) const {
 std::string PreemptionAnswer::hold_text(const Shape& shape) const {
   const ShapeOutlook& outlook = shape.outlook;
   const AgentRecord& agent = master_.agents()[master_.agents().find(outlook.agent)];
-  std::string text = std::string(outlook.held > 1 ? " is held, first" : " is held") +
+  std::string text = std::string(outlook.held > 1 ? " is held, starting" : " is held") +
                      " on agent '" + agent.info->hostname.str() + "'";
   if (outlook.leaving > 0) {
     text += ", where " + counted(outlook.leaving, "task");
@@ -121,8 +121,9 @@ Explanation PreemptionAnswer::wait_reason_of(const ShapeOutlook& outlook) const 
     case PreemptionWaitReason::Off:
       return {"off", "preemption is off; start the masters with --preemption"};
     case PreemptionWaitReason::Recovering:
-      return {"recovering", "the new leader is waiting for its agents, for at most another " +
-                                seconds_until(outlook.until, now_)};
+      return {"recovering",
+              "the new leader is waiting for agents to reregister, for at most another " +
+                  seconds_until(outlook.until, now_)};
     case PreemptionWaitReason::RoomUnused:
       return {"room_unused",
               "the framework has not used the capacity that was freed for it; it must accept such "
@@ -131,11 +132,12 @@ Explanation PreemptionAnswer::wait_reason_of(const ShapeOutlook& outlook) const 
     case PreemptionWaitReason::TooManyHolds:
       return {"too_many_holds", "the master already holds capacity for " +
                                     counted(master_.options().preemption.holds_max, "task") +
-                                    "; wait until their victims have ended"};
+                                    "; wait until the tasks preempted for them have ended"};
     case PreemptionWaitReason::NeverOffered:
-      return {"never_offered", outlook.shape->resources.revocable().empty()
-                                   ? "it exceeds --max-offer; ask for less, or raise that limit"
-                                   : "it needs revocable resources; ask for ordinary ones"};
+      return {"never_offered",
+              outlook.shape->resources.revocable().empty()
+                  ? "it exceeds --max-offer; ask for less, or raise that limit"
+                  : "it needs revocable resources; ask for non-revocable resources instead"};
     case PreemptionWaitReason::HasRoom:
       return {"has_room",
               "it fits on an agent that the framework has declined or was just offered; wait, or "
@@ -175,7 +177,7 @@ Explanation PreemptionAnswer::wait_reason_of(const ShapeOutlook& outlook) const 
     case PreemptionWaitReason::None:
       break;
   }
-  return {"searching", "the search for victims has not ended yet"};
+  return {"searching", "the master is still searching for tasks to preempt"};
 }
 
 std::string PreemptionAnswer::text_without_demand() const {
@@ -186,8 +188,9 @@ std::string PreemptionAnswer::text_without_demand() const {
   std::string text;
   if (master_.options().preemption.enabled && (lacks_room() || asked > 0 || has_lending_quota())) {
     text = ". It has sent no demand, so nothing is preempted for it";
-    if (has_lending_quota()) text += ", and its role neither lends nor gets loans back for it";
-    text += "; a framework sends one with REQUEST";
+    if (has_lending_quota())
+      text += ", and its role neither lends resources nor takes back loans on its behalf";
+    text += "; a framework declares its demand with a REQUEST call";
   }
   return text + capped_text(asked, role.highest, client_.role);
 }
@@ -201,7 +204,8 @@ std::string PreemptionAnswer::text() const {
   if (!client_.on_demand && client_.own.empty()) return text + text_without_demand();
   const std::size_t shown = std::min(shapes_.size(), kShapesInTextMax);
   for (std::size_t i = 0; i < shown; ++i) text += shapes_[i].text;
-  if (waiting_ > shown) text += ". It also waits for " + counted(waiting_ - shown, "other shape");
+  if (waiting_ > shown)
+    text += ". It is also waiting for " + counted(waiting_ - shown, "other shape");
   return text;
 }
 

@@ -37,7 +37,7 @@ std::string_view cause_in_words(StatusReason reason) {
     case StatusReason::AgentRestarted:
       return "its agent restarted";
     case StatusReason::AgentReregistered:
-      return "its agent no longer ran it when it reregistered";
+      return "its agent reregistered without it";
     case StatusReason::AgentDraining:
       return "its agent was drained";
     case StatusReason::TaskInvalid:
@@ -51,17 +51,17 @@ std::string_view cause_in_words(StatusReason reason) {
     case StatusReason::ContainerPreempted:
       return "its resources were taken back";
     case StatusReason::ResourcesUnknown:
-      return "its agent did not have its resources";
+      return "its agent did not have the resources assigned to it";
     case StatusReason::ContainerLaunchFailed:
       return "its container could not be launched";
     case StatusReason::ContainerUpdateFailed:
-      return "the resources of its container could not be changed";
+      return "its container's resources could not be updated";
     case StatusReason::ExecutorRegistrationTimeout:
       return "its executor did not register in time";
     case StatusReason::ExecutorReregistrationTimeout:
       return "its executor did not reregister in time";
     case StatusReason::IoSwitchboardExited:
-      return "its input and output failed";
+      return "the forwarding of its input and output failed";
     case StatusReason::TaskKilledDuringLaunch:
       return "it was killed before it started";
     case StatusReason::MaxCompletionTimeReached:

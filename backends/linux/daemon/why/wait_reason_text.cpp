@@ -21,12 +21,12 @@ constexpr std::array<WaitReasonText, static_cast<std::size_t>(OfferObstacle::Wai
     kWaitReasonTexts{{
         {"not_connected", "it is not connected to the master"},
         {"not_subscribed", "it is not subscribed to that role"},
-        {"suppressed", "it has suppressed them and has not called REVIVE since"},
+        {"suppressed", "it has suppressed offers and has not called REVIVE since"},
         {"deactivated",
          "deactivated, drained and disconnected agents are not offered, which excludes"},
         {"not_whitelisted", "the whitelist excludes"},
-        {"gpu_agent", "it lacks the capability GPU_RESOURCES, which it needs for"},
-        {"remote_region", "it lacks the capability REGION_AWARE, which it needs for"},
+        {"gpu_agent", "it lacks the GPU_RESOURCES capability, which is required to use"},
+        {"remote_region", "it lacks the REGION_AWARE capability, which is required to use"},
         {"constraints", "its offer constraints exclude"},
         {"allocation_policy", "the allocation policy does not allow it to use"},
         {"too_small", "the minimum offer size exceeds the total resources of",
@@ -34,15 +34,16 @@ constexpr std::array<WaitReasonText, static_cast<std::size_t>(OfferObstacle::Wai
         {"nothing_free", "tasks and unanswered offers hold all resources of"},
         {"too_little_free", "tasks and unanswered offers leave less than the minimum offer size on",
          "tasks and unanswered offers leave too little for any task that it asks for on"},
-        {"reserved", "other roles have reserved what is free on"},
+        {"reserved", "other roles have reserved the free resources on"},
         {"missing_capability",
          "it lacks the capability to use the revocable, shared or refined resources of"},
         {"refused", "it has declined the free resources of"},
-        {"recently_offered", "it has already had an offer in this allocation interval for"},
+        {"recently_offered",
+         "in this allocation interval it has already been offered the resources of"},
         {"quota_limit", "a quota limit withholds the free resources of"},
         {"max_offer", "--max-offer leaves less than the minimum offer size on",
          "--max-offer leaves too little for any task that it asks for on"},
-        {"held_for_quota", "the quota guarantees of other roles need what is free on"},
+        {"held_for_quota", "the quota guarantees of other roles need the free resources on"},
     }};
 
 std::string agents_concerned(const ClientDiagnosis& client) {
@@ -76,10 +77,12 @@ Explanation explain_wait_reason(const ClientDiagnosis& client, Time now) {
                 agents_concerned(client)};
   }
   if (wait_reason == OfferObstacle::DemandMet) {
-    return {"demand_met", because + "it has been offered all that its latest REQUEST asked for"};
+    return {"demand_met",
+            because + "it has been offered everything that its latest REQUEST asked for"};
   }
   if (wait_reason >= OfferObstacle::Waits) {
-    return {"none", "can be offered " + agents_concerned(client) + " in the next allocation run"};
+    return {"none", "can be offered resources on " + agents_concerned(client) +
+                        " in the next allocation run"};
   }
   const WaitReasonText& words = kWaitReasonTexts.at(static_cast<std::size_t>(wait_reason));
   if (!client.own.empty()) return {words.reason, because + words.cause};

@@ -60,12 +60,12 @@ class WhyPage {
     }
     if (find_shape(frameworks, Text(task), role)) {
       const Explanation why = explain_client(*closest_);
-      return page({why.reason, "task '" + task + "' is not launched yet, and " + why.text});
+      return page({why.reason, "task '" + task + "' has not been launched yet, and " + why.text});
     }
     if (id.empty()) {
       return refused(404, "Unknown task: " + task +
-                              "; it is not launched yet (ask about its framework), or the master "
-                              "has forgotten it");
+                              "; either it has not been launched yet (ask about its framework "
+                              "instead), or the master no longer has a record of it");
     }
     const Explanation why = explain_framework(*frameworks.front(), role);
     is_task_unknown_ = true;
@@ -132,7 +132,7 @@ class WhyPage {
     rank_.emplace(master_, master_history_, owner, *task.info, task.state);
     if (is_terminal(task.state)) return explain_end(end_of(owner, *task.info, task.state));
     const AgentRecord& agent = master_.agents()[task.agent];
-    const std::string place = "has its resources on agent '" + agent.info->hostname.str() + "'";
+    const std::string place = "is assigned to agent '" + agent.info->hostname.str() + "'";
     if (!agent.session.valid()) return {{"agent_disconnected", place + ", which is disconnected"}};
     if (task.kill_wanted || task.state == TaskState::Killing)
       return {{"killing", place + " and is being killed"}};

@@ -142,8 +142,7 @@ struct ApiStream::State {
     // Status 403 means that the daemon is ending the stream. Wait for its last event, which gives
     // the reason.
     if (refusal.status == 403) sleep_for(kLastEventWait);
-    close("a call was answered with status " + std::to_string(refusal.status) + ": " +
-          refusal.body);
+    close("a call failed with status " + std::to_string(refusal.status) + ": " + refusal.body);
   }
 
   // Processes the answers to `batch`, and returns the number of calls at its start that are done.

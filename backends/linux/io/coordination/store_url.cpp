@@ -12,7 +12,8 @@ namespace {
 constexpr std::size_t kStorePathBytesMax = 256;
 
 Result<void> check_store_path(const std::string& path) {
-  if (path.empty()) return refuse("the path is missing; expected one such as /meseta at the end");
+  if (path.empty())
+    return refuse("the path is missing; expected the URL to end with a path such as /meseta");
   if (path.find('@') != std::string::npos) {
     return refuse("expected no '/' in the password, and no '@' in the path");
   }
@@ -27,7 +28,7 @@ Result<void> check_store_path(const std::string& path) {
   }
   return refuse("expected a path such as /meseta, of at most " +
                 std::to_string(kStorePathBytesMax) +
-                " ASCII characters, without spaces, ?, # or ..");
+                " ASCII characters, with no spaces, '?', '#' or '..'");
 }
 
 }  // namespace

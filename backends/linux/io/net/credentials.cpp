@@ -92,7 +92,7 @@ Result<std::string> authorization_of(std::string_view json) {
     return refuse("expected a principal and a secret, both non-empty strings");
   }
   if (principal->find(':') != std::string::npos)
-    return refuse("principal: '" + *principal + "': expected no ':'");
+    return refuse("principal: '" + *principal + "': expected a principal without ':'");
   return std::string(kBasic) + to_base64(*principal + ":" + *secret);
 }
 

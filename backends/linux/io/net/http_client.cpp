@@ -15,7 +15,7 @@ namespace meseta {
 
 namespace {
 
-constexpr const char* kConnectionLost = "the connection was lost before the end of the answer";
+constexpr const char* kConnectionLost = "the connection was lost before the response was complete";
 
 constexpr std::size_t kRedirectionsMax = 5;
 constexpr std::chrono::seconds kSilenceBeforeCheck(2);
@@ -55,7 +55,7 @@ class Records final : public RecordStream {
   Result<std::string> next() override {
     for (;;) {
       auto record = api::take_record(connection_->body(), bytes_max_);
-      if (!record) return refuse("invalid record in the answer");
+      if (!record) return refuse("invalid record in the response");
       if (*record) return **std::move(record);
       TRY(read_some());
     }
@@ -232,7 +232,7 @@ ErrorOr<HttpResponse> HttpClient::ask(const HttpRequest& request) const {
   if (response.body.size() < bytes_max_)
     return refuse_as(ErrorKind::Interrupted, addresses_.front() + ": " + kConnectionLost);
   return refuse_as(ErrorKind::TooLarge, addresses_.front() +
-                                            ": the answer exceeds this client's limit of " +
+                                            ": the response exceeds this client's limit of " +
                                             std::to_string(bytes_max_) + " bytes");
 }
 

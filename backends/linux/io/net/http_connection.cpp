@@ -322,7 +322,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
       if (part_state == HttpPart::Broken) {
         if (answer->begun) return self->close_socket();
         return self->answer(refused(
-            503, "The leader or its ACLs changed before the answer was written; try again"));
+            503, "The leader or its ACLs changed before the response was written; try again"));
       }
       answer->last = part_state == HttpPart::Last;
       self->compress(answer);

@@ -54,11 +54,13 @@ std::optional<HttpResponse> KnownSites::refusal(const HttpRequest& request) cons
   };
   if (!request.by_socket_file && !is_fixed_host(host) &&
       std::none_of(hosts.begin(), hosts.end(), matches)) {
-    return refused(403, "The Host header has an unknown name; add it to --allowed-hosts");
+    return refused(403, "The Host header names an unknown host; add it to --allowed-hosts");
   }
   if (request.parameter("jsonp").empty() || knows_page(request)) return std::nullopt;
   if (request.header("Referer").empty() && !is_from_other_site(request)) return std::nullopt;
-  return refused(403, "jsonp: the web page belongs to another site; add it to --allowed-origins");
+  return refused(403,
+                 "jsonp: the request comes from a web page on another site; add that site to "
+                 "--allowed-origins");
 }
 
 bool is_host_name(const std::string& text) {

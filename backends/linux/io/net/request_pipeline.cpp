@@ -90,7 +90,7 @@ class RequestPipeline::Connection {
   // should be read.
   bool take(const Result<void>& body) {
     if (!body || !connection_->is_complete()) {
-      abort(body ? refuse("an answer is too long") : body);
+      abort(body ? refuse("a response is too long") : body);
       return false;
     }
     answers_->push_back(

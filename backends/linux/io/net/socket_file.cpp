@@ -47,7 +47,8 @@ int bind_with_retries(int socket, const std::string& path) {
 
 std::string bind_error(const std::string& path) {
   if (errno != EADDRINUSE) return strerror(errno);
-  return is_socket(path) ? "another process listens there" : "the file exists and is not a socket";
+  return is_socket(path) ? "another process is listening on this socket"
+                         : "the file exists and is not a socket";
 }
 
 }  // namespace

@@ -35,8 +35,10 @@ tl::unexpected<Refusal> bad_pem_file(const std::string& path, error_code error) 
 }
 
 Result<void> read_certificate(const Tls::Options& options, ssl::context& context) {
-  if (options.key.empty()) return refuse(options.certificate + ": the certificate needs its key");
-  if (options.certificate.empty()) return refuse(options.key + ": the key needs its certificate");
+  if (options.key.empty())
+    return refuse(options.certificate + ": the certificate was given without its key");
+  if (options.certificate.empty())
+    return refuse(options.key + ": the key was given without its certificate");
   TRY(check_key(options.key));
   error_code error;
   context.use_private_key_file(options.key, ssl::context::pem, error);
@@ -44,7 +46,7 @@ Result<void> read_certificate(const Tls::Options& options, ssl::context& context
   context.use_certificate_chain_file(options.certificate, error);
   if (error) return bad_pem_file(options.certificate, error);
   if (SSL_CTX_check_private_key(context.native_handle()) == 1) return {};
-  return refuse(options.key + ": not the key of the certificate " + options.certificate);
+  return refuse(options.key + ": the key does not match the certificate " + options.certificate);
 }
 
 Result<void> read_authorities(const Tls::Options& options, ssl::context& context) {

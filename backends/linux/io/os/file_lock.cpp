@@ -38,7 +38,7 @@ int lock_descriptor(const std::string& path, bool patient) {
 Result<int> lock_or_error(const std::string& path, bool patient) {
   const int file = lock_descriptor(path, patient);
   if (file >= 0) return file;
-  if (errno == EWOULDBLOCK) return refuse(path + ": another process holds it");
+  if (errno == EWOULDBLOCK) return refuse(path + ": another process holds the lock");
   return refuse(path + ": " + strerror(errno));
 }
 
@@ -63,7 +63,7 @@ Result<FileLock> try_lock(const std::string& path, bool patient) {
 Result<FileLock> lock_work(const std::string& folder) {
   const std::string path = folder + "/daemon.lock";
   auto lock = try_lock(path, true);
-  if (lock && !*lock) return refuse(path + ": another process holds it");
+  if (lock && !*lock) return refuse(path + ": another process holds the lock");
   return lock;
 }
 

@@ -30,13 +30,13 @@ Result<NetworkNamespace> NetworkNamespace::make() {
   TRY(home);
   return home->run([]() -> Result<NetworkNamespace> {
     if (unshare(CLONE_NEWNET) == 0) return current();
-    return refuse(std::string("make a network namespace: ") + strerror(errno));
+    return refuse(std::string("cannot create a network namespace: ") + strerror(errno));
   });
 }
 
 Result<void> NetworkNamespace::enter() const {
   if (setns(file_.get(), CLONE_NEWNET) == 0) return {};
-  return refuse(std::string("enter a network namespace: ") + strerror(errno));
+  return refuse(std::string("cannot enter a network namespace: ") + strerror(errno));
 }
 
 Result<void> NetworkNamespace::bind_mount_at(const std::string& path) const {
@@ -45,7 +45,7 @@ Result<void> NetworkNamespace::bind_mount_at(const std::string& path) const {
   if (place.get() >= 0 && mount(source.c_str(), path.c_str(), nullptr, MS_BIND, nullptr) == 0) {
     return {};
   }
-  return refuse("mount a network namespace on " + path + ": " + strerror(errno));
+  return refuse("cannot mount a network namespace on " + path + ": " + strerror(errno));
 }
 
 std::optional<std::string> network_setting(const std::string& name) {
@@ -58,7 +58,7 @@ Result<void> set_network_setting(const std::string& name, const std::string& val
   const std::string path = kNetworkSettings + name;
   const Descriptor file(open(path.c_str(), O_WRONLY | O_CLOEXEC));
   if (file.get() >= 0 && write(file.get(), value.data(), value.size()) >= 0) return {};
-  return refuse("set " + path + " to " + value + ": " + strerror(errno));
+  return refuse("cannot set " + path + " to " + value + ": " + strerror(errno));
 }
 
 }  // namespace meseta

@@ -110,8 +110,7 @@ Result<std::string> run_program(const ProgramRun& run) {
   std::string text = read_file("/proc/self/fd/" + std::to_string(output.get())).value_or("");
   if (status == 0) return text;
   if (run.error_in_first_line) text.resize(std::min(text.size(), text.find('\n')));
-  return refuse(text.empty() ? run.arguments.front() + " has failed"
-                             : last_line_of(std::move(text)));
+  return refuse(text.empty() ? run.arguments.front() + " failed" : last_line_of(std::move(text)));
 }
 
 std::string last_line_of(std::string text) {

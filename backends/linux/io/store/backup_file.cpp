@@ -65,7 +65,7 @@ Result<void> check_replaceable(const std::string& path) {
   const auto status = std::filesystem::symlink_status(path, error);
   if (!std::filesystem::exists(status)) return {};
   if (!std::filesystem::is_regular_file(status)) {
-    return refuse(path + ": it is a folder, a link or a device; expected a regular file");
+    return refuse(path + ": the path is a folder, a link or a device; expected a regular file");
   }
   std::ifstream file(path);
   if (!file) return refuse(path + ": " + strerror(errno));

@@ -68,7 +68,7 @@ void BatchingStore::written(NodeId id, const std::shared_ptr<const Transaction>&
   Node& node = nodes_.at(id);
   Result<void> stored = node.writing.get();
   if (stored && node.is_still_leader && !node.is_still_leader()) {
-    stored = refuse("another master may be the leader by now");
+    stored = refuse("another master may have become the leader");
   }
   if (!stored && node.retries) {
     const std::string& why = stored.error().message;

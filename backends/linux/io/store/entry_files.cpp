@@ -34,7 +34,9 @@ Result<std::optional<std::string>> EntryFiles::read(const std::string& folder,
   const std::string path = entry_path(folder, name);
   auto text = read_file(path);
   if (text || errno == ENOENT) return text;
-  return refuse(path + ": cannot be read; remove the file to use the flag instead");
+  return refuse(
+      path +
+      ": cannot be read; remove the file to use the value of the corresponding flag instead");
 }
 
 Result<void> EntryFiles::cancel_all(const std::string& folder) {

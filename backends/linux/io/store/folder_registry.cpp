@@ -67,7 +67,8 @@ std::string joined_store(const std::string& folder) {
 Result<void> check_replacement_finished(const std::string& folder) {
   if (access((folder + kUnfinishedMark).c_str(), F_OK) != 0) return {};
   return refuse(folder + kUnfinishedMark +
-                ": `meseta registry restore` or `copy` has not finished; repeat it with --replace");
+                ": `meseta registry restore` or `copy` has not finished; run the command again "
+                "with --replace");
 }
 
 // Returns an error if the folder has a newer copy of the database but not its lock file. Masters
@@ -208,7 +209,7 @@ Result<void> FolderRegistry::write(const RecordLog::Edit& edit,
 
 Result<void> FolderRegistry::append(std::span<const std::string> records, Epoch epoch) {
   const std::lock_guard lock(mutex_);
-  if (!log_) return refuse("the registry is not claimed");
+  if (!log_) return refuse("this process has not claimed the registry");
   TRY(log_->append(records, epoch));
   TRY(check_no_successor());
   for (const std::string& record : records) record_bytes_ += std::ssize(record);
@@ -233,7 +234,7 @@ Result<void> FolderRegistry::compact() {
 
 Result<void> FolderRegistry::put(std::span<const EntryChange> changes) {
   const std::lock_guard lock(mutex_);
-  if (!log_) return refuse("the registry is not claimed");
+  if (!log_) return refuse("this process has not claimed the registry");
   RecordLog::Edit edit{.entries = changes};
   for (const EntryChange& change : changes) {
     if (EntryFiles::has_file(change.name)) edit.counters[kept_counter(change.name)] = 1;

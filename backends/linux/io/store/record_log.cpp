@@ -178,8 +178,8 @@ Result<void> RecordLog::prepare() {
     return refuse("the database belongs to another program");
   }
   if (*version > kEncoding) {
-    return refuse("written in version " + std::to_string(*version) + "; this program reads up to " +
-                  std::to_string(kEncoding));
+    return refuse("written in format version " + std::to_string(*version) +
+                  "; this program reads versions up to " + std::to_string(kEncoding));
   }
   if (*version != 0 && *version != kEncoding) {
     encoding_ = encoding_of(*version);

@@ -84,7 +84,7 @@ class RemoteRegistry final : public RegistryStore {
   RegistryHead head_;
   std::optional<std::int64_t> version_;
   std::uint64_t commits_ = 0;
-  Result<void> writable_ = refuse("the registry is not claimed");
+  Result<void> writable_ = refuse("this process has not claimed the registry");
   std::atomic<std::size_t> bytes_ = 0;
   std::size_t compacted_cost_ = 0;
 };

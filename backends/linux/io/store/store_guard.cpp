@@ -20,15 +20,15 @@ StoreGuard::StoreGuard(std::string folder, std::string url, ClusterId wanted)
 
 Result<void> StoreGuard::admit_empty() {
   // If the registry has disappeared, fail once, so that the leader steps down.
-  if (std::exchange(had_head_, false)) return refuse("the registry is gone");
+  if (std::exchange(had_head_, false)) return refuse("the registry has disappeared from the store");
   if (same_url_) return {};
   if (holds_registry(folder_)) {
-    return refuse("it has no registry, but " + folder_ +
-                  " has one; move it there with `meseta registry copy`, or use an empty --work-dir "
-                  "for a new cluster");
+    return refuse("the store has no registry, but " + folder_ +
+                  " has one; move that registry to the store with `meseta registry copy`, or use "
+                  "an empty --work-dir for a new cluster");
   }
   if (!known_.id.valid() || wanted_.valid()) return {};
-  return refuse("it has no registry, but this master belongs to the cluster " +
+  return refuse("the store has no registry, but this master belongs to the cluster " +
                 to_string(known_.id) +
                 " in another store; correct the URL, move the registry with `meseta registry "
                 "copy`, or start an empty registry with --cluster-id " +
@@ -47,7 +47,7 @@ Result<void> StoreGuard::admit(const Coordinator::Head& head) {
     // The registry is empty, so this master's claim will set the wanted id.
     if (wanted_.valid() && stored->first == stored->end) return {};
     return refuse("the registry belongs to the cluster " + to_string(found.id) +
-                  ", and this master to " + to_string(expected) +
+                  ", but this master belongs to " + to_string(expected) +
                   "; correct the URL, or set --cluster-id to the intended cluster");
   }
   had_head_ = true;

@@ -100,7 +100,7 @@ Result<void> collect_sections(const TemplatePart& section, int depth, bool in_se
     if (type == Tag::partial || (!is_value && !is_service)) {
       return refuse(
           "the tag " + quote_input(name) +
-          " has no value in this position; expected tags as in {{#db}}{{address}}:{{port}}{{/db}}");
+          " is not valid in this position; expected tags as in {{#db}}{{address}}:{{port}}{{/db}}");
     }
     if (!is_value) names.insert(name);
     if (!part.tag.is_section_begin()) continue;
@@ -132,7 +132,7 @@ Result<std::string> filled_text(const std::string& pattern, const services::Addr
   TRY(root);
   mustache::data all;
   if (prepare_filling(*root, addresses, all) >= kFilledBytesMax) {
-    return refuse("the filled text would be too large; expected fewer nested sections");
+    return refuse("the rendered text would be too large; expected fewer nested sections");
   }
   mustache::mustache parsed(pattern);
   std::string text = parsed.render(all);

@@ -34,8 +34,8 @@ Result<void> reload_result(int pid) {
   int status = 0;
   waitpid(pid, &status, 0);
   if (status == 0) return {};
-  if (!WIFEXITED(status)) return refuse("reload was killed, or took more than 30s");
-  return refuse("reload exited with status " + std::to_string(WEXITSTATUS(status)));
+  if (!WIFEXITED(status)) return refuse("the reload command was killed, or took more than 30s");
+  return refuse("the reload command exited with status " + std::to_string(WEXITSTATUS(status)));
 }
 
 }  // namespace

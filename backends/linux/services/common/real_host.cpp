@@ -36,7 +36,7 @@ Result<void> fill_templates(const services::InstanceFacts& facts, services::Task
     if (!text) return refuse("template " + one.file.name + ": " + text.error().message);
     bytes += text->size();
     if (bytes > api::kRefillBytesMax)
-      return refuse("the filled templates are too large; expected at most 4 MiB in total");
+      return refuse("the rendered templates are too large; expected at most 4 MiB in total");
     one.file.text = *std::move(text);
   }
   return {};

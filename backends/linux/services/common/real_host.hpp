@@ -62,7 +62,8 @@ class RealHost final : public services::Host {
   }
   [[nodiscard]] services::AddressPool* address_pool() override { return options_.address_pool; }
   [[nodiscard]] std::string network_problem(AgentId agent) const override {
-    return options_.network_problem ? options_.network_problem(agent) : "is in no namespace";
+    return options_.network_problem ? options_.network_problem(agent)
+                                    : "has no private network (the service is not in a namespace)";
   }
   [[nodiscard]] bool is_routed(const services::NetworkEntry& entry) override {
     return !options_.is_routed || options_.is_routed(entry);

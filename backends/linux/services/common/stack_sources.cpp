@@ -87,7 +87,7 @@ class SourceReader {
   Result<void> count(std::size_t bytes) {
     size_ += bytes;
     if (size_ <= kSourcesSizeMax) return {};
-    return refuse("the files of all services are too large; expected at most 64 MB together");
+    return refuse("the files of all services are too large; expected at most 64 MB in total");
   }
 
   Result<void> read_secrets(std::vector<services::NamedText>& environment) {
@@ -116,8 +116,8 @@ class SourceReader {
         bytes += text->size() + name.size();
         if (++files > kMountedFilesMax || bytes > kMountedBytesMax) {
           return refuse(source +
-                        ": too much is mounted; expected at most 250 files and 1MB per service; "
-                        "put the rest into its image");
+                        ": the mounted files exceed the limit; expected at most 250 files and 1MB "
+                        "per service; put the rest into the service's image");
         }
         mount.files.push_back({.name = name, .text = *std::move(text)});
       }
@@ -207,7 +207,7 @@ StackSources sources_among(const SourceTexts& texts, const std::string& folder) 
   const auto has_file = [&texts](const std::string& source) { return texts.contains(source); };
   const auto text_of = [&texts](const std::string& source, std::size_t) -> Result<std::string> {
     if (texts.contains(source)) return texts.at(source);
-    return refuse(source + ": not among the files of the request");
+    return refuse(source + ": the request does not include this file");
   };
   const auto files_in = [&texts](const std::string& source) {
     const std::string prefix = source + "/";
@@ -224,7 +224,7 @@ StackSources sources_among(const SourceTexts& texts, const std::string& folder) 
 }
 
 Result<void> load_service_sources(services::Stack& stack, const StackSources& sources) {
-  if (sources.folder.size() > PATH_MAX) return refuse("the path of the folder is too long");
+  if (sources.folder.size() > PATH_MAX) return refuse("the folder path is too long");
   SourceReader reader(sources);
   for (services::ServiceSpec& service : stack.services) {
     const auto done = reader.complete(service.task);
@@ -250,7 +250,8 @@ Result<void> load_listing_templates(services::Stack& stack, const std::string& f
     listing.file.name = source_path(folder, listing.file.name);
     listing.folder = folder;
     if (taken.insert(listing.file.name).second) continue;
-    return refuse(listing.file.name + " would be overwritten; expected a file of its own");
+    return refuse(listing.file.name +
+                  " would be overwritten; expected a separate output file for each listing");
   }
   return {};
 }

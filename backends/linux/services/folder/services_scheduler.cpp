@@ -38,7 +38,7 @@ RemoteFramework::Open at_found_leader(const std::shared_ptr<MasterFinder>& maste
     if (events) return MasterStream::Opened{*std::move(events), master};
     masters->put_last(*leader);
     const std::string& why = events.error().message;
-    return refuse(why.empty() ? "the master refuses the subscription; check --credential" : why);
+    return refuse(why.empty() ? "the master refused the subscription; check --credential" : why);
   };
 }
 

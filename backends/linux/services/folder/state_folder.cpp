@@ -314,7 +314,7 @@ Result<std::string> StateFolder::submit(const ChangeRequest& request) const {
   const std::string feature = later_feature(request.change, format.encoding);
   if (!feature.empty()) {
     return refuse("the scheduler in " + path_ + " is too old for " + feature +
-                  "; restart it with this version of meseta, which does not restart any instance");
+                  "; restart it with this version of meseta (no instances are restarted)");
   }
   TRY(write_named(path_ + "/requests/" + id, encode_file(format, request)));
   return id;

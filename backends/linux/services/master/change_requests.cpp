@@ -76,8 +76,8 @@ std::string notes_on_file(const ServicesRequest& request, const Master& master) 
   }
   if (!request.has_listings) return lines;
   return lines +
-         "listings: the master does not write them; run `meseta listings FILE` on the proxy's "
-         "machine\n";
+         "listings: the master does not write listing files; run `meseta listings FILE` on the "
+         "proxy's machine\n";
 }
 
 std::string note_on_unknown_instances(const services::Change& change,
@@ -105,9 +105,9 @@ std::string note_unagreed_names(const NamespaceAccess& access, const services::S
     if (spec.terms.pending_consent.empty() ||
         (present != nullptr && present->pending_consent == spec.terms.pending_consent))
       continue;
-    lines += spec.name + ": services of " +
+    lines += spec.name + ": services in " +
              join_texts(services::namespaces_to_consent(spec.terms), ", ") +
-             " see its new names only if they have `calls: [" + stack.space + "]`\n";
+             " can see its new names only if they have `calls: [" + stack.space + "]`\n";
   }
   return lines;
 }
@@ -197,7 +197,8 @@ void ChangeRequests::change(const Job& job) {
   if (!is_up && !access.may_see()) return finish(job, unknown_namespace(job->space));
   if (auto no = caller.refusal(job->space, owner)) return finish(job, *std::move(no));
   if (is_up && !copy.exists && user.empty()) {
-    return finish(job, refused(400, "user: expected the user that the new namespace runs as"));
+    return finish(job,
+                  refused(400, "user: expected the user that the new namespace's tasks run as"));
   }
   access.drop_denied_sysctls(request.change.stack);
   if (const auto allowed = access.check(request.change, copy.state); !allowed) {

@@ -49,7 +49,7 @@ std::string advice_on_space(const FreeDisks& disks, const std::string& service,
   const auto roomiest = std::ranges::max_element(
       disks, {}, [&](const auto& one) { return one.first == volume.hostname ? -1 : one.second; });
   if (roomiest == disks.end() || roomiest->first == volume.hostname || roomiest->second < megabytes)
-    return "no other agent has " + std::to_string(megabytes) + " MB";
+    return "no other agent has " + std::to_string(megabytes) + " MB free";
   return roomiest->first + " has enough space: `meseta data move " + service +
          (has_others ? " --index " + std::to_string(volume.index) : "") + " --to " +
          roomiest->first + "`";
@@ -107,7 +107,7 @@ Result<void> check_role_disk(const Master& master, const std::string& own_role, 
         if (limit == Limits::kUnlimited || !fits) return;
         const std::int64_t left = limit.milli / 1'000 - disk_reserved_below(master, role.view());
         if (left >= wanted) return;
-        fits = refuse(needs + "the quota of the role '" + role.str() + "' leaves " +
+        fits = refuse(needs + "the quota of the role '" + role.str() + "' leaves only " +
                       std::to_string(std::max<std::int64_t>(left, 0)) +
                       " MB; an operator can raise its disk limit");
       });
@@ -123,7 +123,7 @@ Result<void> check_team_disk(const Master& master, const std::string& space, std
     for (const auto& [name, limit] : team.terms.limits) {
       const std::int64_t left = limit.without(team.used.get(name)).milli / 1'000;
       if (name != ResourceName(KnownName::Disk) || left >= wanted) continue;
-      return refuse(needs + "the limit of the team " + team.terms.name.str() + " leaves " +
+      return refuse(needs + "the limit of the team " + team.terms.name.str() + " leaves only " +
                     std::to_string(left) + " MB; an admin can raise it");
     }
   }

@@ -72,10 +72,10 @@ void add_unknown_volumes(const std::vector<UnknownVolume>& unknown, const servic
   for (const UnknownVolume& volume : unknown) {
     if (std::ranges::any_of(state.services, [&](auto& one) { return takes(one, volume); }))
       continue;
-    left_behind.push_back("'" + empty->name +
-                          "' gets an empty volume, while no service uses the volume " + volume.id +
-                          " on " + volume.hostname +
-                          "; a service with the name in that volume's id would use it");
+    left_behind.push_back(
+        "'" + empty->name + "' gets an empty volume, while no service uses the volume " +
+        volume.id + " on " + volume.hostname +
+        "; to use that volume, give the service the name that appears in the volume's id");
   }
 }
 

@@ -48,7 +48,7 @@ const char* problem_of(const Time& time) {
 }
 
 const char* problem_of(const StatusUpdate& end) {
-  return static_cast<int>(end.state) < kTaskStates ? nullptr : "the end of an instance";
+  return static_cast<int>(end.state) < kTaskStates ? nullptr : "an instance's final status";
 }
 
 const char* problem_of(const services::Port& port) {
@@ -86,7 +86,7 @@ const char* problem_of(const services::Terms& terms) {
                 update.canary, terms.at_least}) > kHandedItemsMax) {
     return "a number of instances";
   }
-  if (update.order > services::UpdateTerms::Order::StopFirst) return "an order";
+  if (update.order > services::UpdateTerms::Order::StopFirst) return "an update order";
   return std::min(terms.backoff, terms.backoff_max) < milliseconds(100) ? "a backoff" : nullptr;
 }
 
@@ -117,7 +117,7 @@ const char* problem_of(const services::Service& service) {
   if (std::adjacent_find(bindings.begin(), bindings.end(), disordered) != bindings.end() ||
       (!bindings.empty() && bindings.back().index >= services::kInstancesMax) || service.adopted ||
       service.instances_before.value_or(0) > services::kInstancesMax) {
-    return "the places of instances";
+    return "instance placements";
   }
   const auto end = service.volumes.end();
   return std::adjacent_find(service.volumes.begin(), end, disordered) == end ? nullptr : "volumes";
@@ -131,7 +131,7 @@ const char* problem_of(const services::State& state) {
     if (before != nullptr && *before >= service.name) return "the order of the services";
     before = &service.name;
     for (const services::Instance& one : service.instances) {
-      if (services::launch_number_of(one.task) > state.launches) return "the count of launches";
+      if (services::launch_number_of(one.task) > state.launches) return "the launch count";
     }
   }
   return nullptr;
@@ -158,7 +158,7 @@ class CheckingDecoder {
   [[nodiscard]] Result<void> finish() const {
     if (problem_ != nullptr)
       return refuse(std::string("it has an impossible value for ") + problem_);
-    return decoder_.done() ? Result<void>() : refuse("its bytes are damaged");
+    return decoder_.done() ? Result<void>() : refuse("the data is damaged");
   }
 
  private:
@@ -178,7 +178,7 @@ class CheckingDecoder {
   }
   template <class T>
   void read(Ref<T>& /*value*/) {
-    if (decoder_.get_word() != 0) problem_ = "the end of an instance";
+    if (decoder_.get_word() != 0) problem_ = "an instance's final status";
   }
   template <class T>
   void read(std::vector<T>& values) {
@@ -214,7 +214,7 @@ std::string handed_state_bytes(services::State state) {
 
 Result<services::State> read_handed_state(std::string_view bytes, std::uint32_t encoding) {
   if (encoding < services::kNamespacesEncoding || encoding > services::kAvailabilityEncoding) {
-    return refuse("it has the encoding " + std::to_string(encoding) +
+    return refuse("it uses encoding version " + std::to_string(encoding) +
                   "; use the same version of meseta as the master");
   }
   services::State state;

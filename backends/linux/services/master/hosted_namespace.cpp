@@ -391,7 +391,8 @@ void HostedNamespace::add_network_problems(std::vector<std::string>& all) const 
       const std::string host = shared_.cluster.host_using(port);
       if (host.empty()) continue;
       all.push_back("the port " + services::port_text(port.key()) + " of " + service.name +
-                    " is not published on " + host + ", as a program there uses it");
+                    " is not published on " + host +
+                    " because another program on that machine uses the port");
     }
   }
 }
@@ -407,7 +408,7 @@ std::vector<std::string> HostedNamespace::problems() const {
   if (std::string problem = subscription_.roles_problem(); !problem.empty()) {
     all.push_back(std::move(problem));
   } else if (!framework_.subscribed() && !refusal.empty() && framework_.problem() == refusal) {
-    all.push_back("the master refuses its framework: " + refusal);
+    all.push_back("the master refused its framework: " + refusal);
   }
   if (!listings_.problem.empty()) {
     all.push_back("old instances keep running until the listing is written: " + listings_.problem);
@@ -415,8 +416,10 @@ std::vector<std::string> HostedNamespace::problems() const {
   add_network_problems(all);
   for (const SeenFramework* const other : shared_.cluster.frameworks(name_)) {
     if (other->id == head_.framework_id || !other->has_tasks) continue;
-    all.push_back("unknown instances of an earlier namespace of this name run in the framework " +
-                  other->id + "; `meseta teardown` with that id stops them");
+    all.push_back(
+        "unknown instances from an earlier namespace with the same name are running in the "
+        "framework " +
+        other->id + "; to stop them, run `meseta teardown` with that id");
   }
   return all;
 }

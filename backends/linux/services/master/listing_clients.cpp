@@ -25,7 +25,7 @@ void ListingClients::renew(const ServicesCaller& caller, const std::string& spac
   Group& group = groups_[space];
   group.owner = view.principal;
   if (group.clients.size() == kListingClientsMax && !group.clients.contains(claim->client)) {
-    return exchange->answer(namespaces_unavailable("too many listing clients; at most " +
+    return exchange->answer(namespaces_unavailable("too many listing clients; the maximum is " +
                                                    std::to_string(kListingClientsMax)));
   }
   const Client before =

@@ -120,14 +120,16 @@ Result<NamespaceHead> NamespaceScheduler::adopted_head(const NamespaceOrder& ord
   for (const auto& [name, member] : members_) {
     const NamespaceHead& other = member.space->head();
     if (other.framework_id != adoption.framework_id || other.principal != asked.owner) continue;
-    return refuse(framework + " is already the namespace '" + name + "'");
+    return refuse(framework + " already runs as the namespace '" + name + "'");
   }
   if (!order.adoptee || order.adoptee->name != adoption.framework_name) {
-    return refuse(framework + " is unknown; expected the masters of the folder's scheduler");
+    return refuse(
+        framework +
+        " is unknown to this cluster; use the same masters as the state folder's scheduler");
   }
   if (order.adoptee->principal != asked.owner) {
     return refuse(framework +
-                  " has a different principal; expected the --credential of its scheduler");
+                  " has a different principal; use the same --credential as its scheduler");
   }
   NamespaceHead head{.principal = asked.owner,
                      .user = order.adoptee->user,
@@ -149,12 +151,12 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
   if (!order.conflicting_id.empty()) {
     return {Outcome::NameTaken, "another scheduler runs '" + asked.name + "' as the framework " +
                                     order.conflicting_id +
-                                    "; use the commands in its state folder, run `meseta handover` "
-                                    "there, or choose another namespace"};
+                                    "; run your commands in that scheduler's state folder, run "
+                                    "`meseta handover` there, or choose another namespace"};
   }
   if (members_.size() >= kNamespacesMax) {
     return {Outcome::Refused, "the cluster has " + std::to_string(kNamespacesMax) +
-                                  " namespaces, which is the maximum; use one of them"};
+                                  " namespaces, which is the maximum; use an existing namespace"};
   }
   auto head =
       asked.adoption ? adopted_head(order) : NamespaceHead{asked.owner, asked.user, asked.name};
@@ -162,7 +164,7 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
   if (head->user.empty()) return {Outcome::Refused, "a new namespace needs a user"};
   if (has_volumes_of(head->volume_name, head->principal)) {
     return {Outcome::NameTaken,
-            "the volumes of another namespace of this principal are named after '" +
+            "this principal has another namespace whose volumes are named after '" +
                 head->volume_name + "'"};
   }
   services::State state = asked.adoption ? std::move(asked.adoption->state) : services::State();
@@ -233,7 +235,7 @@ Result<void> NamespaceScheduler::check_published(const std::string& name,
       if (const std::string host = shared_.cluster.host_using(port); !host.empty())
         return taken("a program on " + host + " uses it");
       if (const std::string host = shared_.cluster.host_offering(port); !host.empty())
-        return taken(host + " offers it to tasks");
+        return taken(host + " offers that port to tasks as a resource");
     }
   }
   return {};

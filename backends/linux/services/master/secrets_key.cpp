@@ -96,9 +96,9 @@ Result<void> SecretsKey::read() {
   const std::vector<std::string> lines = key_lines(*content);
   const auto is_short = [](const std::string& line) { return line.size() < kSecretsKeyBytesMin; };
   if (lines.empty() || std::any_of(lines.begin(), lines.end(), is_short)) {
-    return refuse(
-        file +
-        ": expected lines of at least 32 random characters, as `openssl rand -hex 32` prints");
+    return refuse(file +
+                  ": expected lines of at least 32 random characters, such as the output of "
+                  "`openssl rand -hex 32`");
   }
   for (const std::string& line : lines) {
     SHA256(cipher_input(line), line.size(),

@@ -21,8 +21,8 @@ std::string unmark_without_key(KeyAgreement agreement, services::Stack& stack) {
     agreement.problem = key.error().message;
   }
   for (services::ServiceSpec& spec : stack.services) spec.task.sensitive.names.clear();
-  return "secrets: warning: new values from env files, and other sensitive ones, are stored as "
-         "plain text, also in backups: " +
+  return "secrets: warning: new values from env files and other sensitive values are stored as "
+         "plain text, including in backups: " +
          agreement.problem + "; give all masters the same --secrets-key, and deploy again\n";
 }
 
@@ -35,12 +35,12 @@ std::string note_on_backups(const services::Stack& stack, const services::State&
     return !one.task.sensitive.names.empty() && before.find(one.name) != nullptr;
   });
   const std::string note =
-      "secrets: values from env files, and other sensitive ones, are stored encrypted; from now on "
-      "backups need the masters' key, so keep a copy of secrets.key";
+      "secrets: values from env files and other sensitive values are stored encrypted; from now "
+      "on, restoring a backup requires the masters' key, so keep a copy of secrets.key";
   if (!was_plain) return note + "\n";
   return note +
-         "; earlier backups, and files of masters and agents, can still have the plain values, so "
-         "change old passwords\n";
+         "; earlier backups and files on masters and agents may still contain the unencrypted "
+         "values, so change old passwords\n";
 }
 
 }  // namespace meseta

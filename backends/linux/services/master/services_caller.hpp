@@ -61,7 +61,7 @@ struct ServicesCaller {
                               " may not deploy in '" + space + "'");
     return refused(403, "the namespace '" + space + "' " +
                             (owner.empty() ? "has no owner" : "belongs to another principal") +
-                            ", and no change_namespaces ACL allows the caller");
+                            ", and no change_namespaces ACL allows the caller to change it");
   }
 };
 

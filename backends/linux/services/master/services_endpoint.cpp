@@ -58,7 +58,7 @@ std::optional<HttpResponse> refusal_of_route(const ServicesRoute& route, const H
     return refused(415, "expected Content-Type: application/json");
   }
   if (head.query.empty()) return std::nullopt;
-  return refused(400, "a POST takes no query parameters; expected them in its body");
+  return refused(400, "a POST takes no query parameters; put the parameters in the request body");
 }
 
 std::optional<accounts::Rights> rights_of_caller(const Security& security,

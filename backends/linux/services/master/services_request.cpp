@@ -140,7 +140,7 @@ Result<services::Change::Subject> read_change_subject(Json item, ChangeKind kind
   }
   RequestKeys keys(item, "services: ");
   services::Change::Subject subject{.name = keys.text("name", kRequestWordMax)};
-  keys.expect(!subject.name.empty(), "name", "the name of a service");
+  keys.expect(!subject.name.empty(), "name", "a service name");
   if (kind == ChangeKind::Scale) {
     const auto instances = keys.number("instances", services::kInstancesMax);
     keys.expect(instances.has_value(), "instances", "a number");
@@ -172,22 +172,23 @@ Result<void> read_change_subjects(RequestKeys& keys, services::Change& change) {
   }
   const bool down = change.kind == ChangeKind::Down;
   keys.expect(change.subjects.empty() == (down && keys.flag("all")), "services",
-              down ? "either some names, or \"all\": true" : "at least one");
+              down ? "either a list of services or \"all\": true" : "at least one service");
   return keys.finish();
 }
 
 Result<services::ChangeFacts::Image> read_chosen_image(Json item) {
   RequestKeys keys(item, "images: ");
   services::ChangeFacts::Image image{keys.text("service"), keys.text("name")};
-  keys.expect(!image.service.empty() && !image.name.empty(), "service and name", "both");
+  keys.expect(!image.service.empty() && !image.name.empty(), "service and name", "both to be set");
   const std::string pull = keys.text("pull");
   keys.expect(pull.empty() || pull == "always" || pull == "missing", "pull", "always or missing");
   if (!pull.empty()) image.choice.kind = pull == "always" ? PullKind::Tag : PullKind::Kept;
   if (const std::string digest = keys.text("digest"); !digest.empty()) {
     const std::string none = "none.invalid";
     const auto pinned = parse_image_reference(image.name + "@" + digest, none);
-    keys.expect(pinned.has_value(), "digest", "sha256: and 64 digits, for a name that has none");
-    keys.expect(pull != "missing", "digest", "none if pull is missing");
+    keys.expect(pinned.has_value(), "digest",
+                "sha256: followed by 64 hex digits, and an image name without a digest");
+    keys.expect(pull != "missing", "digest", "no digest when pull is set to 'missing'");
     image.choice = {PullKind::Digest, digest, pinned && pinned->registry == none};
   }
   TRY(keys.finish());
@@ -223,7 +224,7 @@ Result<void> read_sent_login(Json item, services::Stack& stack) {
   keys.expect(!login.empty() && std::ranges::all_of(login.basic + login.token, is_visible),
               "auth or identitytoken", "printable ASCII without spaces");
   const std::vector<Json> names = keys.list("services");
-  keys.expect(!names.empty(), "services", "at least one");
+  keys.expect(!names.empty(), "services", "at least one service");
   TRY(keys.finish());
   const std::string secret = login_entry(login);
   for (const Json name : names) {
@@ -235,7 +236,7 @@ Result<void> read_sent_login(Json item, services::Stack& stack) {
     for (const services::RegistryLogin& other : spec->logins) bytes += other.secret.size();
     if (spec->logins.size() == services::kLoginsPerServiceMax ||
         bytes > services::kLoginBytesPerServiceMax)
-      return refuse("logins: '" + spec->name + "' has too many, or they are too long");
+      return refuse("logins: '" + spec->name + "' has too many logins, or its logins are too long");
     spec->logins.push_back({*registry, secret});
   }
   return {};
@@ -256,7 +257,7 @@ Result<void> read_sent_stack(RequestKeys& keys, const std::string& space,
   request.dry_run = keys.flag("dry_run");
   const std::vector<Json> logins = keys.list("logins");
   const bool forgets_logins = keys.flag("forget_logins");
-  keys.expect(logins.empty() || !forgets_logins, "logins", "none with forget_logins");
+  keys.expect(logins.empty() || !forgets_logins, "logins", "no logins when forget_logins is set");
   TRY(keys.finish());
   auto stack = parse_stack(file);
   TRY(stack);
@@ -276,7 +277,7 @@ Result<void> read_sent_stack(RequestKeys& keys, const std::string& space,
 
 Result<void> read_handover(RequestKeys& keys, ServicesRequest& request) {
   Adoption handed{keys.text("framework_id"), keys.text("framework_name")};
-  keys.expect(!handed.framework_id.empty(), "framework_id", "the id of a framework");
+  keys.expect(!handed.framework_id.empty(), "framework_id", "a framework id");
   const auto encoding = keys.number("encoding", UINT32_MAX);
   const auto bytes = from_base64(keys.text("state", SIZE_MAX));
   keys.expect(bytes.has_value(), "state", "base64");
@@ -311,7 +312,7 @@ Result<ServicesRequest> read_services_request(const std::string& space, std::str
   request.user = keys->text("user", kRequestWordMax);
   const auto is_odd = [](unsigned char c) { return c < ' ' || c == '/' || c == ':'; };
   keys->expect(std::none_of(request.user.begin(), request.user.end(), is_odd), "user",
-               "the name of a user");
+               "a user name");
   if (kind == ChangeKind::Up || kind == ChangeKind::Restart) {
     for (const Json item : keys->list("images")) {
       auto image = read_chosen_image(item);

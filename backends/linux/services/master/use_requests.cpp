@@ -36,7 +36,8 @@ Result<UseQuery> use_question_in(const HttpRequest& request) {
   const bool names_one =
       !request.parameter("namespace").empty() || !request.parameter("framework_id").empty();
   if (question.history && (question.service.empty() || !names_one))
-    return refuse("history=true needs service, and namespace or framework_id");
+    return refuse(
+        "history=true requires the parameter service, and either namespace or framework_id");
   return question;
 }
 

@@ -61,7 +61,8 @@ bool AgentApi::handle(const HttpRequest& request, const std::shared_ptr<HttpExch
 
 void AgentApi::serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
   const Member* const agent = agent_of(request);
-  if (agent == nullptr) return exchange->answer(refused(404, "This process has no such agent"));
+  if (agent == nullptr)
+    return exchange->answer(refused(404, "This process does not run the requested agent"));
   if (request.method != "POST") return exchange->answer(wrong_method(request, "POST"));
   if (sends_records(request)) return container_calls_.attach_input(request, exchange);
   const auto encoding = encoding_of(request);

@@ -28,7 +28,7 @@ tl::expected<Subject, HttpResponse> ContainerAccess::authenticate(
   if (is_open_to_all()) return subject_of(request);
   if (!clients.all && clients.admins.empty()) {
     return forbidden(
-        "Container calls are turned off; start the agent with --container-admins, and name the "
+        "Container calls are turned off; start the agent with --container-admins set to the "
         "principals that may run programs on it");
   }
   const accounts::RouteAccess access(security_, accounts::Server::Agent);

@@ -116,9 +116,10 @@ std::optional<HttpResponse> ContainerCalls::denial_for_team(const Owners& owners
   }
   const api::Container wants = api::container_of(*container->run.task);
   if (!wants.confined) {
-    return refused(403,
-                   "Not authorized: only an admin can enter this task, as it runs without a team's "
-                   "restrictions; if it started before they applied, restart it");
+    return refused(
+        403,
+        "Not authorized: only an admin can enter this task, because it runs without team "
+        "restrictions; if the task started before those restrictions took effect, restart it");
   }
   if (call.launch) {
     // A nested container gets no more access to the machine than its parent has. But it joins the
@@ -143,8 +144,7 @@ ContainerCalls::Found ContainerCalls::find(const Subject& caller, const api::Age
   // An operator may have started a container as another user inside an executor's container. The
   // executor, which is the only kind of caller with claims, must not get access to that user.
   if (!caller.claims.empty() && container->other_user) {
-    return tl::unexpected(
-        container_response(403, path, "runs as a user that an operator has chosen"));
+    return tl::unexpected(container_response(403, path, "runs as a user chosen by an operator"));
   }
   if (auto denied = access_.denial(caller, call, container->user))
     return tl::unexpected(*std::move(denied));

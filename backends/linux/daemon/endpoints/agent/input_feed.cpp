@@ -26,8 +26,7 @@ void InputFeed::process_records() {
 void InputFeed::receive() {
   if (complete_) {
     const bool whole = container_ && unread_.empty();
-    return answer(whole ? HttpResponse()
-                        : refused(400, "The body ends before a record is complete"));
+    return answer(whole ? HttpResponse() : refused(400, "The body ends in the middle of a record"));
   }
   // Keep a reference to the exchange, because the callback may run immediately, answer the request
   // and reset `exchange_`.

@@ -16,7 +16,7 @@ tl::unexpected<Refusal> damaged_setting(const std::string& folder, const SavedSe
                                         const Refusal& why) {
   if (folder.empty()) {
     return refuse("the saved " + setting.name + ": " + why.message +
-                  "; change the flag to use the flag's value instead");
+                  "; change the flag's value so that it overrides the saved setting");
   }
   return refuse(folder + "/" + setting.name + ".saved: " + why.message +
                 "; remove the file to use the flag instead");
@@ -63,7 +63,7 @@ void MasterSettings::store(EntryChange change, std::function<void(const Result<v
     if (done) done({});
     return;
   }
-  const auto stored = std::make_shared<Result<void>>(refuse("this master no longer leads"));
+  const auto stored = std::make_shared<Result<void>>(refuse("this master is no longer the leader"));
   reactor_.run_in_background(
       Reactor::BackgroundQueue::Ordered,
       [stored, run = options_.run_write, known = registry_, change = std::move(change)] {
@@ -138,7 +138,8 @@ void MasterSettings::put(std::string_view path, const std::string& json, const S
   // invalid bytes.
   for (std::string_view rest = json; !rest.empty();) {
     const std::size_t size = first_character_size(rest);
-    if (size == 0) return answer(refused(400, "The body is not encoded in UTF-8; expected UTF-8"));
+    if (size == 0)
+      return answer(refused(400, "The body is not encoded in UTF-8; convert it to UTF-8"));
     rest.remove_prefix(size);
   }
   if (path == "/acls") {
@@ -174,8 +175,9 @@ void MasterSettings::save(const SavedSetting& setting, const std::string& value,
   store(setting.change_to(value), [this, answer](const Result<void>& saved) {
     if (!master_.leading()) return answer(refused(503, "This master is no longer the leader"));
     if (saved) return answer({});
-    answer(refused(500, "The change holds only until the next election, as it was not saved: " +
-                            saved.error().message));
+    answer(refused(
+        500, "The change lasts only until the next election, because it could not be saved: " +
+                 saved.error().message));
   });
 }
 

@@ -57,7 +57,7 @@ Result<void> check_quota_precondition(const Master& master, api::MasterChange& c
   const bool has_quota = former != nullptr && former->has_amounts();
   if (has_quota == *change.has_quota) return {};
   return refuse("role: '" + role.str() +
-                (has_quota ? "' has a quota already; remove it first, or use UPDATE_QUOTA"
+                (has_quota ? "' already has a quota; remove it first, or use UPDATE_QUOTA"
                            : "' has no quota"));
 }
 
@@ -92,8 +92,8 @@ Result<void> check_storable(const api::MasterChange& change, std::uint32_t encod
     const char* const priority = config.priority ? "priority" : "priority_max";
     return refuse("quota of role '" + config.role.str() + "', " +
                   (config.lend ? "lend" : priority) +
-                  ": the registry has the format of an earlier release, which cannot hold it; "
-                  "restart the masters with --upgrade-registry");
+                  ": the registry uses the format of an earlier release, which cannot store this "
+                  "setting; restart the masters with --upgrade-registry");
   }
   return {};
 }

@@ -63,7 +63,7 @@ bool StateQueryQueue::advance(const Request& request) {
     return refuse_it("The client has closed its connection");
   if (!epoch_) {
     if (unread_bytes() > kUnreadMax)
-      return refuse_it("Other clients have not read their answers yet");
+      return refuse_it("Too much response data is still waiting to be read by other clients");
     epoch_ = master.epoch();
     if (StateSnapshot::has_tasks(request.query)) tasks_.emplace(master, sources_.master_history);
   }

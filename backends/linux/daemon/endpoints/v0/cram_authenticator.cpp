@@ -47,7 +47,8 @@ std::optional<std::string> cram_digest(const std::string& secret, std::string_vi
 // wrong credential is the only possible cause. The hint must not depend on the principal, so that
 // it does not reveal which principals exist.
 std::string cram_hint(const Credentials& credentials, const Security& security) {
-  if (!cram_digest("any", "any")) return "the master's OpenSSL has no MD5, which CRAM-MD5 needs";
+  if (!cram_digest("any", "any"))
+    return "the master's OpenSSL does not support MD5, which CRAM-MD5 needs";
   const std::string needed = "CRAM-MD5 needs the plain secret in the master's --credentials";
   if (credentials.empty()) {
     return security.authenticator ? "the master has only an authenticator module; " + needed
@@ -110,7 +111,7 @@ bool CramAuthenticator::handle(const Messenger::Incoming& message) {
   } else if (attempt == nullptr || attempt->last) {
     messenger_.drop(message, "the sender is not authenticating");
   } else if (const auto value = api::v0::authentication_value(message.body); !value) {
-    abort_attempt(*attempt, "the message does not parse");
+    abort_attempt(*attempt, "the message cannot be parsed");
   } else if (*step == CramStep::Start && attempt->challenge.empty()) {
     challenge(*attempt, *value);
   } else if (*step == CramStep::Step && !attempt->challenge.empty()) {
@@ -151,7 +152,8 @@ void CramAuthenticator::begin(const Messenger::Incoming& message) {
 }
 
 void CramAuthenticator::challenge(Attempt& attempt, const std::string& mechanism) {
-  if (mechanism != kCramMechanism) return abort_attempt(attempt, "the only mechanism is CRAM-MD5");
+  if (mechanism != kCramMechanism)
+    return abort_attempt(attempt, "the only supported mechanism is CRAM-MD5");
   attempt.challenge = "<" + new_secret() + "." + std::to_string(std::time(nullptr)) + "@meseta>";
   attempt.link->send(api::v0::authentication(CramStep::Step, attempt.challenge));
 }
@@ -164,7 +166,7 @@ void CramAuthenticator::verify(Attempt& attempt, const std::string& response) {
   const auto secret = security_.any_secret ? std::optional<std::string>("any")
                                            : credentials()->stored_secret(attempt.principal);
   const auto digest = cram_digest(secret.value_or(""), attempt.challenge);
-  if (!digest) return fail(attempt, "OpenSSL has no MD5");
+  if (!digest) return fail(attempt, "OpenSSL does not support MD5");
   const bool right = security_.any_secret || same_secret(response.substr(space + 1), *digest);
   if (!secret) return fail(attempt, "the principal is not in --credentials");
   // Refuse a hashed secret even if the digest matches, because knowing the hash must not be enough
@@ -274,7 +276,8 @@ void CramAuthenticator::after_attempt(const Messenger::Incoming& registration,
     return proceed(registration);
   }
   if (registration.body.size() > kWaitingBytesMax) {
-    return messenger_.drop(registration, "it is too large to wait for the authentication");
+    return messenger_.drop(registration,
+                           "it is too large to be queued until authentication completes");
   }
   latest->waiting = [proceed, copy = registration, name = std::string(registration.name),
                      body = std::string(registration.body)]() mutable {

@@ -74,7 +74,7 @@ void DriverSession::handle(const Messenger::Incoming& message, DriverCall call) 
   const bool crowded = options_.all_held_bytes > kAllHeldBytesMax;
   if (held_bytes_ <= (crowded ? kHeldBytesFree : kHeldBytesMax)) return;
   const std::string why =
-      "Too many calls are waiting for a change to the framework; expected at most " +
+      "Too many calls are waiting for a change to the framework to complete; the limit is " +
       std::to_string(crowded ? kAllHeldBytesMax : kHeldBytesMax) +
       (crowded ? " bytes across all frameworks" : " bytes");
   options_.messenger.drop(message, why);
@@ -91,7 +91,7 @@ Result<void> DriverSession::serve(const DriverCall& call) {
       submit(DeactivateFramework{});
       return {};
     case DriverCall::Kind::Update:
-      if (deactivated_) return refuse("the framework is deactivated; expected a registration");
+      if (deactivated_) return refuse("the framework is deactivated and must register again first");
       [[fallthrough]];
     case DriverCall::Kind::Subscribe:
       subscribe_again(call);

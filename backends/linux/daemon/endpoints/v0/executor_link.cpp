@@ -73,7 +73,7 @@ bool ExecutorLink::has_connection_of(const Messenger::Incoming& incoming) const 
 
 Result<void> ExecutorLink::can_carry(const LaunchTasks& launch) const {
   if (!launch.tasks.front()->group) return {};
-  return refuse("The executor speaks the v0 protocol, which has no task groups");
+  return refuse("The executor uses the v0 protocol, which does not support task groups");
 }
 
 void ExecutorLink::write(const Body& event) {

@@ -58,8 +58,8 @@ void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
   const api::v0::ExecutorIds& ids = message->ids;
   if (options_.tokens_required) {
     return reject(incoming,
-                  "--authenticate-http-executors requires a token, and the v0 protocol has "
-                  "none; use Meseta's libmesos, or the v1 API");
+                  "--authenticate-http-executors requires a token, but the v0 protocol does not "
+                  "support tokens; use Meseta's libmesos, or the v1 API");
   }
   if (message->kind == api::v0::FromExecutor::Kind::Register)
     return handle_registration(incoming, *std::move(message));
@@ -132,7 +132,7 @@ Result<const CustomExecutor*> ExecutorReceiver::find_expected(
   const bool linked = std::any_of(links_.begin(), links_.end(), [&](const auto& one) {
     return one.second->identity().container == container;
   });
-  if (linked || has_registered(*executor)) return refuse("the executor has registered already");
+  if (linked || has_registered(*executor)) return refuse("the executor has already registered");
   return executor;
 }
 
@@ -149,7 +149,7 @@ Result<void> ExecutorReceiver::check_origin(const Messenger::Incoming& incoming,
 ExecutorLink& ExecutorReceiver::add(const CustomExecutor& executor, const Pid& pid,
                                     const Pid& own) {
   std::unique_ptr<ExecutorLink>& link = links_[pid];
-  if (link) abandon(*link, "another executor has its pid now");
+  if (link) abandon(*link, "another executor now uses its pid");
   const Text& name = executor.info->name;
   link = std::make_unique<ExecutorLink>(
       host_, messenger_, log_,

@@ -157,8 +157,8 @@ void V0Schedulers::handle_unregistered(const Incoming& message, const api::v0::D
       return drop("the framework has not yet registered with this leader");
     }
     return send_error(message,
-                      "Framework is not registered: the master has restarted or changed. Start the "
-                      "scheduler again; only with zk:// does its driver follow the leader");
+                      "Framework is not registered: the master has restarted or changed. Restart "
+                      "the scheduler; its driver follows the leader only with a zk:// address");
   }
   if (!owner->broken_at) return drop("the sender has been sent an error");
   if (call.kind == DriverCallKind::Teardown && message.peer_ip == owner->peer_ip &&

@@ -36,11 +36,11 @@ constexpr auto kKnownEtcdErrors = std::to_array<KnownEtcdError>({
      "the request is too large; etcd needs --max-request-bytes of at least 1048576"},
     {"message larger than max", EtcdFailure::Kind::Refused, ""},
     {"too many operations", EtcdFailure::Kind::Refused,
-     "the transaction is too long; etcd needs --max-txn-ops of at least 128"},
+     "the transaction has too many operations; etcd needs --max-txn-ops of at least 128"},
     {"requested lease not found", EtcdFailure::Kind::Refused, ""},
     {"CommonName", EtcdFailure::Kind::Refused,
-     "with passwords, etcd's gateway refuses a certificate that has a CommonName; use a "
-     "--store-cert-file without one"},
+     "with password authentication, etcd's gateway refuses a certificate that has a CommonName; "
+     "use a --store-cert-file without one"},
     {"HTTP request to an HTTPS server", EtcdFailure::Kind::Unavailable,
      "the server uses TLS; add --store-ca-file or --store-tls"},
 });

@@ -61,7 +61,7 @@ EtcdAnswer EtcdGateway::log_in() {
   const JsonValue* const token = json ? json->find("token") : nullptr;
   const auto fits_header = [](char c) { return ' ' < c && c <= '~'; };
   if (token == nullptr || !std::all_of(token->text.begin(), token->text.end(), fits_header)) {
-    return no_etcd_answer("the answer to the login has no valid token");
+    return no_etcd_answer("the login response has no valid token");
   }
   return token->text;
 }
@@ -85,8 +85,8 @@ EtcdFailure EtcdGateway::with_advice(EtcdFailure failure) const {
     return {EtcdFailure::Kind::Refused, "etcd requires a login; add USER:PASSWORD@ to the URL"};
   }
   if (failure.kind == EtcdFailure::Kind::Denied) {
-    failure.message += "; masters read and write the prefix " + access_.url.path +
-                       "/, and their clients read " + access_.url.path + "/masters/";
+    failure.message += "; masters need read and write access to the prefix " + access_.url.path +
+                       "/, and their clients need read access to " + access_.url.path + "/masters/";
   }
   return failure;
 }

@@ -103,7 +103,7 @@ class ZooKeeperCoordinator final : public Coordinator {
     std::string folders;
     std::string protobuf;
     if (access_.protobuf_info != nullptr) {
-      folders = "creating nodes there and in " + old_clients_ + ": ";
+      folders = "while creating nodes under this path and under " + old_clients_ + ": ";
       protobuf = access_.protobuf_info(info);
       Session::Step& for_old_clients = steps.emplace_back(for_clients);
       for_old_clients.path = old_clients_ + "/info_";

@@ -110,7 +110,7 @@ Result<std::shared_ptr<ZooKeeperSession>> ZooKeeperSession::open(
       if (attempt->connects_within(kAttemptPoll) && attempt->logs_in(access.url)) return attempt;
     }
   }
-  return refuse("no server answers");
+  return refuse("no server is responding");
 }
 
 Result<void> ZooKeeperSession::begin(const StoreUrl& url, std::size_t first_server) {
@@ -176,7 +176,7 @@ Result<void> ZooKeeperSession::await_connection() {
     lock.lock();
   }
   if (connected_) return {};
-  return refuse(ends_at_ == Instant() ? "the session has expired" : "no server answers");
+  return refuse(ends_at_ == Instant() ? "the session has expired" : "no server is responding");
 }
 
 bool ZooKeeperSession::ended() const {
@@ -219,7 +219,8 @@ Result<std::vector<ZooKeeperSession::Node>> ZooKeeperSession::nodes(
       if (code != ZOK) node_was_read(code, nullptr, 0, nullptr, promised);
     }
     auto& answer = answers[nodes.size()];
-    if (answer.wait_for(timeout_) != std::future_status::ready) return refuse("no server answers");
+    if (answer.wait_for(timeout_) != std::future_status::ready)
+      return refuse("no server is responding");
     Result<Node> node = answer.get();
     if (!node) return refuse(node.error().message);
     nodes.push_back(*std::move(node));

@@ -35,14 +35,14 @@ TEST(WaitReasonText, OtherFrameworksComeFirstByShareOrByChance) {
 TEST(WaitReasonText, AnAgentThatCanBeOfferedOutweighsAllOthers) {
   for (const OfferObstacle kind : {OfferObstacle::Waits, OfferObstacle::None}) {
     EXPECT_EQ(said({{OfferObstacle::NothingFree, 9}, {kind, 1}}),
-              "none: can be offered 1 of 10 agents in the next allocation run");
+              "none: can be offered resources on 1 of 10 agents in the next allocation run");
   }
 }
 
 TEST(WaitReasonText, APartOfAnAgentIsOfferedOnceInAnInterval) {
   EXPECT_EQ(said({{OfferObstacle::RecentlyOffered, 1}}),
-            "recently_offered: receives no offers because it has already had an offer in this "
-            "allocation interval for the only agent");
+            "recently_offered: receives no offers because in this allocation interval it has "
+            "already been offered the resources of the only agent");
 }
 
 TEST(WaitReasonText, ALimitThatTheReaderMayNotSeeIsNotNamed) {

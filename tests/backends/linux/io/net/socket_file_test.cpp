@@ -36,7 +36,7 @@ TEST_F(SocketFile, ReplacesTheSocketOfAKilledProcess) {
 
 TEST_F(SocketFile, IsNotTakenFromAnotherServer) {
   const int socket = *listen_at(path_);
-  EXPECT_EQ(refusal(), path_ + ": another process listens there");
+  EXPECT_EQ(refusal(), path_ + ": another process is listening on this socket");
   remove_dead_socket(path_);
   EXPECT_TRUE(there());
   close(socket);

@@ -79,7 +79,8 @@ TEST_F(RecordLogTest, IsReplacedIfItIsDamagedUnlessThatIsAnError) {
 TEST_F(RecordLogTest, RefusesALaterVersion) {
   ASSERT_EQ(refusal(), "");
   execute("PRAGMA user_version=1000");
-  EXPECT_THAT(refusal(), HasSubstr("written in version 1000; this program reads up to "));
+  EXPECT_THAT(refusal(),
+              HasSubstr("written in format version 1000; this program reads versions up to "));
 }
 
 TEST_F(RecordLogTest, ConvertsAnEarlierVersion) {

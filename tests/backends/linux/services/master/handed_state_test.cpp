@@ -76,7 +76,7 @@ TEST_F(HandedStates, WhatThePolicyReliesOnIsChecked) {
   refused("a backoff", [](auto& db) { db.terms.backoff = {}; });
   refused("a volume", [](auto& db) { db.volumes.push_back({.role = "*", .megabytes = 1}); });
   refused("an instance", [](auto& db) { db.instances.front().task = Text("web.1"); });
-  refused("the count of launches", [](auto& db) { db.instances.front().task = Text("db.3"); });
+  refused("the launch count", [](auto& db) { db.instances.front().task = Text("db.3"); });
   refused("the order of the services", [](auto& db) {
     db.name = "zoo";
     db.instances.clear();

@@ -70,8 +70,8 @@ TEST_F(RequestsOfServices, BadRequestsAreRefusedByName) {
       {"up", "[]", "expected an object"},
       {"up", "{}", "file: expected"},
       {"down", R"({"services": ["web"], "dry_run": true})", "unknown key 'dry_run'"},
-      {"down", "{}", "either some names"},
-      {"down", R"({"services": ["web"], "all": true})", "either some names"},
+      {"down", "{}", "either a list of services"},
+      {"down", R"({"services": ["web"], "all": true})", "either a list of services"},
       {"restart", "{}", "at least one"},
       {"import-data", R"({"services": [{"name": "db", "folder": "../x"}]})", "folder: expected"},
       {"import-data", R"({"services": [{"name": "db", "from": "/x"}]})", "from: expected"},
@@ -115,7 +115,7 @@ TEST_F(RequestsOfServices, AnImageIsPulledAsAskedOrPinnedByAValidDigest) {
   EXPECT_EQ(choice(pinned).digest, digest);
   EXPECT_THAT(error("restart", restart_with(R"("digest": "x")")), HasSubstr("digest: expected"));
   EXPECT_THAT(error("restart", restart_with(pinned + R"(, "pull": "missing")")),
-              HasSubstr("digest: expected none"));
+              HasSubstr("digest: expected no digest"));
 }
 
 TEST_F(RequestsOfServices, ARestartKeepsTheWayOfPulling) {
