@@ -235,7 +235,7 @@ Answer BoughtMix::answer(const std::string& aim) const {
     answer.facts.push_back({"New agents", text});
   if (has_priced_class(scenario)) {
     answer.facts.push_back(
-        {"Price", "The agents with a price then cost " +
+        {"Price", "The agents that have a price then cost " +
                       monthly_text(offers.monthly_price(*mix), scenario.currency) + "." +
                       (offers.has_purchase_prices ? " Choices are compared by their cost over " +
                                                         counted(offers.months, "month") + "."

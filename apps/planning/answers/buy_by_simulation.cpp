@@ -120,12 +120,14 @@ struct SimulatedPurchase {
       return bought.scenario.faults.empty()
                  ? "No loss was simulated, so no spare capacity is kept for a failure. Use "
                    "--failure-domain for that."
-                 : "Only the faults of the scenario were simulated. A purchase can avoid a class "
-                   "or a domain that they name. Use --failure-domain to lose each in turn.";
+                 : "Only the scenario's faults were simulated, so a purchase may simply avoid the "
+                   "class or domain that they name. Use --failure-domain to simulate the loss of "
+                   "each domain in turn.";
     }
-    std::string text = "Each " + domains.noun + " was lost in turn, " + AgentLoss().timing_text();
+    std::string text =
+        "The loss of each " + domains.noun + " was simulated in turn, " + AgentLoss().timing_text();
     if (trials.replaces_faults()) text += ", in place of the scenario's loss of a class or domain";
-    if (!found.mix) return text + ". With --failure-domain none, nothing is lost.";
+    if (!found.mix) return text + ". With --failure-domain none, no loss is simulated.";
     const Case& worst = trials.worst_case(*found.mix);
     if (worst.domain.empty()) return text + ". No loss was worse than the scenario itself.";
     return "The worst loss is " + bought.short_name(worst.domain) + ", with " +
@@ -187,8 +189,8 @@ struct SimulatedPurchase {
     const Case& again = retrials.worst_case(*found.mix);
     const auto good = [](const Case& one) { return one.runs.of_all(one.runs.good()); };
     std::string text = (worst.domain.empty() ? "With this purchase, " : "After the worst loss, ") +
-                       good(worst) + " seeds meet the goals, and " + good(again) +
-                       " that the search has not seen. " + again.runs.confidence_text();
+                       good(worst) + " seeds meet the goals, as do " + good(again) +
+                       " new seeds that the search did not use. " + again.runs.confidence_text();
     if (again.runs.good() >= seeds_needed) return text;
     return text + " For a safer purchase, use more --seeds and --share 100%.";
   }
@@ -294,7 +296,8 @@ struct SimulatedPurchase {
         result.sentence +=
             " A second test met the goals in only " + again.of_all(again.good()) + " runs.";
       const std::string undone = undone_work_text(*found.mix);
-      if (!undone.empty()) result.sentence += " Some work is not done, which the goals allow.";
+      if (!undone.empty())
+        result.sentence += " Some work is left undone, but the goals allow that.";
       add_fact("Warning", undone);
       result.certainty = trust_text() + " " + result.certainty;
       result.summary = goals_table();
@@ -409,7 +412,7 @@ Result<RenderedAnswer> buy_by_simulation(const Question& question, const Offers&
   Answer answer = purchase.answer(grown_load_text(options.growth, *parts, scenario));
   if (!question.plan.detail_given && scenario.detail == Scenario::Detail::Placement) {
     answer.notes.emplace_back(
-        "The runs have `detail: placement`, as no goal depends on messages. With --set detail=full "
+        "The runs use `detail: placement`, as no goal depends on messages. With --set detail=full "
         "they take longer.");
   }
   return render_with_replay(

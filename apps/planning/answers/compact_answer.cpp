@@ -55,20 +55,22 @@ std::string sentence_of_compact(const CompactFigures& figures) {
   const std::optional<std::uint64_t>& enough = figures.fewest.enough;
   return "If agents are drawn at random, the workload fits on " + counted(chosen.agents, "agent") +
          ", " + figures.share(chosen) + " of the present " + with_separators(figures.present) +
-         (enough && *enough < chosen.agents ? "; if they are chosen, on " + with_separators(*enough)
-                                            : "") +
+         (enough && *enough < chosen.agents
+              ? "; if they are chosen deliberately, it fits on " + with_separators(*enough)
+              : "") +
          ". The lower bound is " + with_separators(figures.fewest.bound) + ".";
 }
 
 std::string certainty_of_compact(const CompactFigures& figures) {
   const std::size_t seeds = figures.seeds.size();
   std::string text =
-      "One seed gives one random order of the agents, and no range; use more --seeds.";
+      "A single seed tries only one random order of the agents, so there is no range; use more "
+      "--seeds.";
   if (seeds > 1) {
     text =
         "The figure for random agents is the 90th percentile of " + counted(seeds, "random order") +
-        " in which agents are removed. They end with " + figures.text(figures.least()) + " to " +
-        figures.text(figures.most()) +
+        " in which agents are removed. These orders leave " + figures.text(figures.least()) +
+        " to " + figures.text(figures.most()) +
         " agents. The largest number is enough for another order with a probability of at least " +
         percent_text(static_cast<double>(seeds) / static_cast<double>(seeds + 1)) + ".";
   }
@@ -87,10 +89,10 @@ void add_compact_notes(const CompactFigures& figures, Answer& answer) {
                            counted(chosen.pending, "pending task") + ". Copies of it were tried.");
   }
   if (figures.recorded && chosen.pending > 0) {
-    answer.notes.push_back("When tasks are placed from scratch, there is no place for " +
+    answer.notes.push_back("When tasks are placed from scratch, " +
                            counted(chosen.pending, "task") +
-                           " even in the present cluster, for example because of a quota. That is "
-                           "allowed in a smaller one too.");
+                           " cannot be placed even in the present cluster, for example because of "
+                           "a quota. The same number may remain unplaced in a smaller cluster.");
   }
   if (chosen.agents == 0) {
     answer.notes.emplace_back(
@@ -100,7 +102,7 @@ void add_compact_notes(const CompactFigures& figures, Answer& answer) {
   }
   if (chosen.hopeless > 0) {
     answer.notes.push_back("Not counted: " + counted(chosen.hopeless, "task") +
-                           " that no agent can run, even if it is empty.");
+                           " that no agent could run, even with nothing else on it.");
   }
 }
 

@@ -56,7 +56,8 @@ std::vector<ImportLoss> ConcernedTasks::losses(bool evicts) const {
       names.push_back(state_.tenants[state_.shapes[task.shape].tenant].role + "/" + task.name);
     }
     if (part.tasks > 0)
-      part.what += (part.tasks > names.size() ? "; such as " : "; here ") + join_texts(names, ", ");
+      part.what +=
+          (part.tasks > names.size() ? "; such as " : "; affects ") + join_texts(names, ", ");
     if (part.tasks > 0 || std::ranges::find_first_of(roles_, loss.roles) != roles_.end())
       found.push_back(std::move(part));
   }

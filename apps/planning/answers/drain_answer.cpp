@@ -105,10 +105,12 @@ FaultSpec::Kind fault_for_drain(const Scenario& scenario) {
 
 std::string drain_fault_note(const AgentLoss& loss) {
   const std::string timing = loss.timing_text() + ".";
-  if (loss.kind == FaultSpec::Kind::Drain) return "For the goals, the agents are drained " + timing;
+  if (loss.kind == FaultSpec::Kind::Drain)
+    return "To check the goals, the agents are drained " + timing;
   if (loss.kind == FaultSpec::Kind::TakeDown)
-    return "For the goals, the agents are shut down " + timing + " Their tasks start again.";
-  return "With `detail: placement` the agents cannot be drained. For the goals, they are lost " +
+    return "To check the goals, the agents are shut down " + timing + " Their tasks start again.";
+  return "With `detail: placement` the agents cannot be drained. To check the goals, they are "
+         "treated as lost " +
          timing;
 }
 
@@ -250,8 +252,8 @@ Answer answer_of_drain(const DrainFigures& figures) {
   if (std::ranges::count(shown.moves.all, name_of(placement::Rule::Spread), &MoveList::Entry::why) >
       0) {
     answer.notes.emplace_back(
-        "Drained agents still count as places for spread. A task that a spread rule blocks may "
-        "find a place once they are deleted.");
+        "Drained agents still count in spread rules. A task that a spread rule blocks may be "
+        "placed once those agents are deleted.");
   }
   if (shown.can_return > 0) {
     answer.notes.push_back("Tasks that tolerate the cordon can be put back on a drained agent: " +

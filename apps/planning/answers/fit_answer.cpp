@@ -161,7 +161,7 @@ std::string sentence_of_fit(const FitFigures& figures, const FailureDomains& dom
     text += " in the order tried";
   if (!figures.shown.cut_short) text += ", limited by " + limit_in_words(figures.limit);
   if (figures.shown.has_rules && figures.after_waiting.mean < now.mean)
-    text += ", or " + figures.after_waiting.text() + " after the waiting tasks";
+    text += ", or " + figures.after_waiting.text() + " if the waiting tasks are placed first";
   text += "; after the loss of the worst " + domains.noun + ", " + worst.domain->name + ", ";
   const Estimate& after = figures.after;
   text += (after.max == 0 ? "none" : after.words("task")) +
@@ -169,7 +169,8 @@ std::string sentence_of_fit(const FitFigures& figures, const FailureDomains& dom
   if (worst.unplaced.max > 0)
     text += ", and there is no room for " + worst.unplaced.words("running task");
   if (worst.held_back.max > 0)
-    text += ", for " + worst.held_back.text() + " of them only until the lost agents are deleted";
+    text +=
+        " (" + worst.held_back.text() + " of them can be placed once the lost agents are deleted)";
   return text + "." + (figures.likely ? bound_of_fit(figures) : "");
 }
 
@@ -250,12 +251,12 @@ void add_rules_to_fit(const FitFigures& figures, const FailureDomains& domains, 
   shown.victims.note_budgets(answer);
   if (shown.depends_on_order && !figures.likely) {
     answer.certainty +=
-        " The place of one copy decides where the next can go, so a scheduler can fit more or "
-        "fewer.";
+        " Where one copy is placed determines where the next can go, so a scheduler may fit more "
+        "or fewer.";
   }
   if (shown.spreads) {
     answer.notes.emplace_back(
-        "Lost agents still count as places for spread, as failed nodes do until they are deleted.");
+        "Lost agents still count in spread rules, as failed nodes do until they are deleted.");
   }
   const auto guessed = static_cast<std::uint64_t>(
       std::ranges::count_if(figures.domains, &FitFigures::Domain::is_estimated));
@@ -356,8 +357,8 @@ Result<CopiesAnswer> count_copies(StateSource source, const WantedTask& task,
     describe_scheduler(source.question().plan.scenario, likely->seeds, answer, true);
   } else {
     answer.certainty +=
-        " After a loss, the lost tasks go to the fullest agents with room. Another placement may "
-        "leave more or less free capacity.";
+        " After a loss, the lost tasks are placed on the fullest agents that can hold them. "
+        "Another placement may leave more or less free capacity.";
   }
   if (figures->after_waiting.mean != figures->now.mean) {
     answer.notes.push_back("If the waiting tasks are placed first, there is room for " +

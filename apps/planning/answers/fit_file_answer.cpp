@@ -63,7 +63,7 @@ Result<std::string> note_on_autoscalers(StateSource source, std::vector<WantedWo
   }
   if (maxima.empty()) return "";
   const std::string begin =
-      "At the maximum of the autoscalers (" + join_texts(maxima, ", ") + "), ";
+      "With the autoscalers at their maximum (" + join_texts(maxima, ", ") + "), ";
   std::uint64_t tasks = 0;
   for (const WantedWorkload& one : workloads) tasks += one.count;
   if (tasks > kPlacedCopiesMax) return begin + "there are too many tasks to try.";
@@ -100,8 +100,9 @@ std::string sentence_of_files(const FileSample& sample, const Manifests& files) 
     text = "It does not fit as a rolling update" +
            (by_luck ? " " + with_some_seeds(likely->failures, likely->placed.size()) : "") + ": " +
            sample.stalled.front() +
-           (stalled > 1 ? " and " + counted(stalled - 1, "other") + " find" : " finds") +
-           " no room beside the old tasks. If those end first, there is a place for " + tasks;
+           (stalled > 1 ? " and " + counted(stalled - 1, "other") + " do" : " does") +
+           " not fit alongside the old tasks. If the old tasks end first, there is a place for " +
+           tasks;
   } else if (!sample.has_room() && (by_luck || packs_better)) {
     text = likely_unfit_text(sample);
   } else if (!sample.has_room()) {
@@ -114,11 +115,11 @@ std::string sentence_of_files(const FileSample& sample, const Manifests& files) 
            ": there is a place for " + (sample.tasks > 1 ? "all " : "") + tasks;
   }
   if (sample.moves.victims > 0) {
-    text += " by preempting " + counted(sample.moves.victims, "other") + " (for " +
-            with_separators(sample.without_preemption) + " without)";
+    text += " by preempting " + counted(sample.moves.victims, "other") + " (" +
+            with_separators(sample.without_preemption) + " without preemption)";
   }
   if (sample.stranded_victims() > 0)
-    text += ", and none for " + counted(sample.stranded_victims(), "victim");
+    text += ", but no place for " + counted(sample.stranded_victims(), "victim");
   if (sample.update_victims > sample.moves.victims)
     text += "; the rolling update preempts " + counted(sample.update_victims, "task");
   if (packs_better && !by_luck)
@@ -170,7 +171,7 @@ Answer answer_of_files(const FileSample& sample, const Manifests& files) {
   answer.charts = {chart};
   answer.notes.push_back(
       sample.replaced.empty()
-          ? "No task of the cluster is named after these workloads, so all new tasks are "
+          ? "No task in the cluster is named after these workloads, so all new tasks are "
             "additional."
           : "The new tasks replace " + counted(sample.replaced.size(), "task") +
                 " of the same workloads. The placements assume that the old tasks end first.");
@@ -296,7 +297,7 @@ Result<RenderedAnswer> answer_fit_of_files(const Question& question, StateSource
     answer.certainty += " The answer is for the worst seed, " + std::to_string(seed) + ".";
   if (copies) {
     const std::string text = "Copies of " + files.workloads.front().name +
-                             ", counting those of the file: " + copies->answer.sentence;
+                             ", including those in the file: " + copies->answer.sentence;
     if (options.count_in_sentence) {
       answer.sentence += " " + text;
     } else {

@@ -22,7 +22,7 @@ void describe_scheduler(const Scenario& scenario, std::uint64_t seeds, Answer& a
                       (scenario.most_allocated ? "with MostAllocated" : "by default") + ", with " +
                       counted(seeds, "seed") + " for their order and for ties.";
   if (seeds < kEnoughSeeds)
-    answer.certainty += " So few seeds can miss an outcome; --seeds 1..40 shows more.";
+    answer.certainty += " With so few seeds, some outcomes may be missed; try --seeds 1..40.";
   if (with_ranges)
     answer.certainty += " Each number is the likely value, with its range in brackets.";
 }

@@ -122,13 +122,13 @@ bool may_lack_capacity(const std::vector<ImportLoss>& losses) {
 
 std::string placement_certainty(bool placed, bool sure, bool lacks_room) {
   if (!placed)
-    return " This is the best placement that was found. Another can leave more or fewer tasks "
+    return " This is the best placement found. A different placement may leave more or fewer tasks "
            "without a place.";
   if (sure && lacks_room)
-    return " No known rule can leave a task without a place, but something that the import left "
-           "out can.";
-  return sure ? " Each task has a place whatever the scheduler chooses. It can choose other agents "
-                "than these."
+    return " No known rule can leave a task without a place, but a rule that the import left out "
+           "might.";
+  return sure ? " Each task has a place whatever the scheduler chooses. It may choose different "
+                "agents from those shown."
               : " A placement exists, but a scheduler that chooses other agents or another order "
                 "may "
                 "leave a task without a place.";

@@ -14,7 +14,7 @@ void PackedPlan::describe(Answer& answer, const std::vector<ExposedTask>& expose
                                    (exposed.empty()
                                         ? "."
                                         : ", except for " + counted(exposed.size(), "task") +
-                                              " for which no place was found anyway."));
+                                              " for which no place could be found."));
   const auto spreads = [](const placement::Rules& rules) { return !rules.spread.empty(); };
   if (!domains.of_class.empty() && domains.noun != "agent" &&
       std::ranges::any_of(state.scenario.rules, spreads)) {

@@ -62,7 +62,7 @@ std::string sentence_of_shrink(const ShrinkFigures& figures) {
 void add_scheduler_to_shrink(const ShrinkFigures& figures, Answer& answer) {
   const Shrinking& plan = figures.plan;
   describe_scheduler(figures.state.scenario, plan.seeds, answer);
-  answer.certainty += " The plan holds with each seed.";
+  answer.certainty += " The plan works with every seed.";
   if (plan.unplaced_today > 0) {
     answer.sentence += " Even today, kube-scheduler can leave " +
                        counted(plan.unplaced_today, plan.exposed.empty() ? "task" : "more task") +
@@ -72,7 +72,8 @@ void add_scheduler_to_shrink(const ShrinkFigures& figures, Answer& answer) {
     answer.sentence +=
         " With the best packing found, " + with_separators(plan.packed.size()) +
         " could be removed" +
-        (figures.packed_saving > 0 ? ", for " + figures.monthly(figures.packed_saving) : "") + ".";
+        (figures.packed_saving > 0 ? ", saving " + figures.monthly(figures.packed_saving) : "") +
+        ".";
   }
   const auto kept = std::ranges::find(plan.kept_agents, "scheduler", &Shrinking::KeptAgent::reason);
   if (plan.steps.empty() && kept != plan.kept_agents.end())
@@ -108,12 +109,12 @@ void add_shrink_certainty(const ShrinkFigures& figures, Answer& answer) {
   }
   answer.notes.insert(answer.notes.begin(),
                       "All agents to be removed are cordoned first. Then each is drained and "
-                      "removed. The tasks of the other agents stay.");
+                      "removed. Tasks on the other agents are not moved.");
   if (plan.unchecked_steps > 0 && plan.seeds > 0) {
-    answer.notes.emplace_back("Losses were tried after the last step.");
+    answer.notes.emplace_back("Losses were checked after the last step.");
   } else if (plan.unchecked_steps > 0) {
     answer.notes.push_back(
-        "Losses were tried after " + with_separators(plan.steps.size() - plan.unchecked_steps) +
+        "Losses were checked after " + with_separators(plan.steps.size() - plan.unchecked_steps) +
         " of " + counted(plan.steps.size(), "step") +
         ", including the last one. After the other steps there is also enough capacity, but "
         "quotas, spread rules and affinity rules were not checked.");
@@ -127,8 +128,8 @@ void add_shrink_certainty(const ShrinkFigures& figures, Answer& answer) {
   }
   if (!plan.by_price && !plan.steps.empty()) {
     answer.notes.emplace_back(
-        "Not all classes have a price, so the search counts agents. A saving includes only agents "
-        "with a price.");
+        "Not all classes have a price, so the search minimizes the number of agents. Savings "
+        "include only agents that have a price.");
   }
 }
 
@@ -267,7 +268,7 @@ RenderedAnswer answer_shrink(const Question& question, const PackedPlan& input,
   Answer answer = answer_of_shrink(figures);
   if (!question.plan.goals.empty())
     answer.notes.emplace_back(
-        "The goals of the scenario do not count; `meseta plan buy` simulates them.");
+        "The scenario's goals are ignored here; `meseta plan buy` simulates them.");
   return render_answer(question, std::move(answer),
                        [&](JsonWriter& json) { write_shrink(json, figures); });
 }

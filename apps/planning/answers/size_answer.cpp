@@ -71,8 +71,8 @@ std::string sentence_of_size(const SizeFigures& figures) {
   if (!figures.found) {
     return "No value of " + setting.name() + " from " + range.text(range.min) + " to " +
            range.text(range.max) + " is enough: with " + setting.text(figures.shown()) + ", " +
-           seeds + ", and '" + figures.goals[figures.deciding_goal()].expr + "' is missed most" +
-           miss_reason_clause(runs, figures.deciding_goal()) + ".";
+           seeds + ", and '" + figures.goals[figures.deciding_goal()].expr +
+           "' is missed most often" + miss_reason_clause(runs, figures.deciding_goal()) + ".";
   }
   std::string text = "The " + std::string(setting.largest() ? "largest" : "smallest") +
                      (figures.proven() ? " value" : " value found") + " that meets the goals is " +
@@ -104,8 +104,9 @@ std::string certainty_of_size(const SizeFigures& figures) {
     // of 0.025. Solve this for the n at which the lower end reaches the required share.
     const auto seeds =
         static_cast<std::uint64_t>(std::ceil(std::log(0.025) / std::log(figures.share)));
-    text += " To show a chance of " + percent_text(figures.share) + " takes at least " +
-            counted(seeds, "seed") + " without a miss.";
+    text += " Showing a " + percent_text(figures.share) +
+            " chance of meeting the goals requires at least " + counted(seeds, "seed") +
+            ", all of which meet them.";
   }
   text += " The search took " + counted(figures.run_count(), "run") + ".";
   const bool largest = figures.setting.largest();
@@ -114,7 +115,7 @@ std::string certainty_of_size(const SizeFigures& figures) {
            " value in the range missed the goals.";
   }
   return text + " It assumes that a " + (largest ? "lower" : "higher") +
-         " value never makes the goals harder to meet. Without that, the " +
+         " value never makes the goals harder to meet. Without that assumption, the " +
          (largest ? "upper" : "lower") + " bound is " + figures.setting.text(figures.bound) +
          "; --prove tries each value from there.";
 }

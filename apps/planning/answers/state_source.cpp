@@ -41,8 +41,8 @@ Result<StateSource> StateSource::of(const Question& question,
 Result<ClusterState> StateSource::state(std::uint64_t seed) const {
   if (!question_->plan.scenario.policy.teams.empty()) {
     return refuse(
-        "policy.teams: this question places tasks without the limits of teams; remove "
-        "them, or use `meseta run` or `meseta sweep`");
+        "policy.teams: this command does not apply team limits when it places tasks; remove the "
+        "teams, or use `meseta run` or `meseta sweep`");
   }
   if (recorded_) return recorded_state(question_->plan.scenario);
   return simulated_state(question_->plan, seed, at_);
@@ -83,8 +83,8 @@ void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempt
     answer.notes.emplace_back("The plan needs no preemption.");
   } else if (!preempts) {
     answer.notes.emplace_back(
-        "Tasks are placed without policy.preemption: none is ended for a priority or to return a "
-        "loan.");
+        "Tasks are placed without policy.preemption: no task is preempted for a higher priority or "
+        "to return a loan.");
   }
   const std::vector<Text> lending = lending_roles(scenario);
   std::vector<Text> keeping;
@@ -99,7 +99,8 @@ void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempt
   };
   add(lending, " is lent, and counts as free capacity. Tasks that borrow it can be preempted.");
   add(keeping,
-      " counts as not lent: lending needs `offers: on_demand` in each framework of the role.");
+      " is treated as not lent, because lending requires `offers: on_demand` in every framework of "
+      "the role.");
 }
 
 void StateSource::describe(Answer& answer, Method method) const {
@@ -141,7 +142,7 @@ void StateSource::describe(Answer& answer, Method method) const {
                            ". Resources that are overcommitted count as full.");
   }
   if (figure(&StateFacts::agents).min < agent_count(scenario)) {
-    answer.notes.emplace_back("Agents that are down or cut off at that time do not count.");
+    answer.notes.emplace_back("Agents that are down or disconnected at that time are not counted.");
   }
 }
 

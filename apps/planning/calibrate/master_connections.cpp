@@ -85,7 +85,7 @@ void MasterConnections::receive(Connection& wire) {
   if (size < 0 && errno == EAGAIN) return;
   if (size <= 0) {
     wire.socket = Descriptor();
-    if (!wire.may_end) fail("the master has closed a connection");
+    if (!wire.may_end) fail("the master closed a connection");
     return;
   }
   wire.unread.append(part.data(), static_cast<std::size_t>(size));

@@ -48,8 +48,7 @@ std::size_t MockAgent::read_upgrade(std::string_view bytes) {
   const std::size_t end = bytes.find(kEndOfHead);
   if (end == std::string_view::npos) return 0;
   if (!bytes.starts_with("HTTP/1.1 101")) {
-    wires_.fail("the master has refused an agent: " +
-                std::string(bytes.substr(0, bytes.find('\r'))));
+    wires_.fail("the master refused an agent: " + std::string(bytes.substr(0, bytes.find('\r'))));
   }
   upgraded_ = true;
   RegisterAgent greeting{.agent = identity_.agent, .info = info_, .cluster = identity_.cluster};

@@ -68,7 +68,7 @@ std::size_t MockFramework::read_response(std::string_view bytes) {
   const std::size_t end = bytes.find(kHttpHeadEnd);
   if (end == std::string_view::npos) return 0;
   if (!bytes.starts_with("HTTP/1.1 202")) {
-    wires_.fail("the master has refused a call: " + std::string(bytes.substr(0, 500)));
+    wires_.fail("the master refused a call: " + std::string(bytes.substr(0, 500)));
   }
   --unanswered_;
   return end + kHttpHeadEnd.size();
@@ -79,7 +79,7 @@ std::size_t MockFramework::read_stream_head(std::string_view bytes) {
   if (end == std::string_view::npos) return 0;
   const std::size_t header = bytes.find("Mesos-Stream-Id:");
   if (header > end) {
-    wires_.fail("the master has refused a framework: " + std::string(bytes.substr(0, 500)));
+    wires_.fail("the master refused a framework: " + std::string(bytes.substr(0, 500)));
     return 0;
   }
   stream_header_ =
@@ -117,7 +117,7 @@ void MockFramework::read_event(std::string_view record) {
     if (status.state == TaskState::Finished) return;
     wires_.fail("a task is " + std::string(to_string(status.state)) + ": " + status.message.str());
   } else if (const auto* const error = std::get_if<FrameworkError>(&*event)) {
-    wires_.fail("the master has ended a subscription: " + error->message.str());
+    wires_.fail("the master ended a subscription: " + error->message.str());
   } else if (std::holds_alternative<std::monostate>(*event)) {
     ++heartbeats_;
   }

@@ -193,8 +193,7 @@ void Campaign::record_difference(Trial first, const Trial& other, Round round) {
     first.failures.front() += "; another run of this seed did not fail in this way";
     return conclude(std::move(first));
   }
-  const char* const where =
-      round == Round::Alone ? "in a process of its own" : "in another process";
+  const char* const where = round == Round::Alone ? "in a separate process" : "in another process";
   first.failures.insert(first.failures.begin(), difference(first, other, where));
   Task recorded{.round = Round::Recorded, .own_process = round == Round::Alone};
   recorded.trials.push_back(std::move(first));

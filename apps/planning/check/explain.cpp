@@ -65,10 +65,11 @@ Verdict::Failure explain(const CheckPlan& plan, const Trial& trial, const Warn& 
 // process.
 Verdict::Failure multi_seed_crash(const CheckPlan& plan, const Trial& crash, std::uint64_t last) {
   const std::string seeds = std::to_string(crash.seed) + ".." + std::to_string(last);
-  return {.seed = crash.seed,
-          .what = "only with all seeds " + seeds + " in one process: " + crash.failures.front(),
-          .again = check_command_for(plan.scenario_path, scenario_flags(plan), seeds),
-          .last_events = crash.last_events};
+  return {
+      .seed = crash.seed,
+      .what = "fails only if seeds " + seeds + " all run in one process: " + crash.failures.front(),
+      .again = check_command_for(plan.scenario_path, scenario_flags(plan), seeds),
+      .last_events = crash.last_events};
 }
 
 }  // namespace

@@ -64,7 +64,7 @@ class Shrinker {
         part, [&](const YamlNode&) { return fails(*root, false); },
         [this] { return since_.elapsed() > time_max_; });
     set_seed(*root, culprit_.trial.seed);
-    if (!fails(*root, true)) return refuse("the failure does not occur in each run");
+    if (!fails(*root, true)) return refuse("the failure does not occur in every run");
     return Shrunk{.yaml = yaml_text(*root), .trial = std::move(last_), .tried = tried_};
   }
 

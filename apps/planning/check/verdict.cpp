@@ -42,7 +42,7 @@ std::string shortfall_lines(const Verdict& verdict) {
                       std::to_string(one.longest / seconds(1)) + " s in a row (seed " +
                       std::to_string(one.seed) + ")\n";
   }
-  return text.empty() ? "" : "time in which fewer instances ran than were wanted:\n" + text;
+  return text.empty() ? "" : "time with fewer running instances than desired:\n" + text;
 }
 
 // Returns true if the scenario is able to reach the probe. Only such probes count for coverage.

@@ -114,7 +114,7 @@ class ImageBuilder final : public MasterStateHandler {
       hold(into_.agents[key.first.number], key.second, sum);
     if (absent_ > 0) {
       into_.gaps.push_back(counted(absent_, "agent") +
-                           " without a connection, or without resources that you may see");
+                           " without a connection, or whose resources you are not allowed to see");
     }
     return {};
   }
@@ -147,8 +147,8 @@ class ImageBuilder final : public MasterStateHandler {
     }
     if (agents == 0) return;
     into_.hides_victims = into_.hides_victims || into_.options.preemption.enabled;
-    into_.gaps.push_back("tasks that you may not see; they keep " + to_string(all) + " on " +
-                         counted(agents, "agent") + ", and are never preempted");
+    into_.gaps.push_back("tasks that you are not allowed to see; they hold " + to_string(all) +
+                         " on " + counted(agents, "agent") + ", and are never preempted");
   }
 
  private:

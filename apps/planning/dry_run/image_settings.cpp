@@ -25,7 +25,8 @@ void apply_master_flags(MasterFlags flags, bool shows_preemption, ClusterImage& 
     allocator.preemption = preemption.enabled = shows_preemption;
     into.hides_victims = !preemption.enabled;
     into.gaps.push_back(
-        std::string("the master's flags, which you may not see; preemption is assumed to be ") +
+        std::string(
+            "the master's flags, which you are not allowed to see; preemption is assumed to be ") +
         (preemption.enabled ? "on" : "off"));
     return;
   }
@@ -51,7 +52,7 @@ void apply_master_flags(MasterFlags flags, bool shows_preemption, ClusterImage& 
 
 Result<void> apply_master_roles(const MasterRoles& roles, ClusterImage& into) {
   if (!roles.other_quotas.empty())
-    into.gaps.emplace_back("quotas other than of cpus, mem, disk and gpus");
+    into.gaps.emplace_back("quotas for resources other than cpus, mem, disk and gpus");
   AllocatorOptions& allocator = into.options.allocator;
   for (const auto& [role, milli] : roles.weights) {
     if (milli != kWeightMilliDefault) allocator.weights.push_back({Text(role), milli});
@@ -70,11 +71,11 @@ Result<void> apply_master_roles(const MasterRoles& roles, ClusterImage& into) {
     }
   }
   if (hidden) {
-    into.gaps.emplace_back("roles or quotas that you may not see");
+    into.gaps.emplace_back("roles or quotas that you are not allowed to see");
     into.hides_victims = into.hides_victims || allocator.preemption;
   }
   if (!meseta::check(Quotas(), allocator.quotas, {})) {
-    return refuse("the quotas that you may see depend on others");
+    return refuse("the quotas that you can see depend on quotas that are hidden from you");
   }
   return {};
 }

@@ -47,9 +47,9 @@ void add_paths(const services::TaskSpec& task, Needs& needs) {
 // the rights that its own process has.
 void add_rights(const services::ContainerSettings& container, Needs& needs) {
   for (const std::string& name : container.capabilities)
-    needs.insert("the agent's right to grant the capability " + name);
+    needs.insert("the agent's permission to grant the capability " + name);
   for (const services::ContainerSettings::Rlimit& limit : container.rlimits)
-    needs.insert("the agent's right to set the limit " + limit.name + " as high as asked");
+    needs.insert("the agent's permission to set the limit " + limit.name + " as high as requested");
   for (const auto& [name, value] : container.sysctls)
     needs.insert("a kernel that accepts the sysctl " + name + " with its value");
 }
@@ -82,7 +82,7 @@ std::set<std::string> unchecked_needs(const services::Service& service,
     needs.insert("the user " + image_user + " in its image");
   if (services::names_network(task)) needs.insert("the network " + task.network);
   // The URIs are not shown, because a URI can contain a password.
-  if (!task.uris.empty()) needs.insert("the files of `uris`");
+  if (!task.uris.empty()) needs.insert("the files listed in `uris`");
   return needs;
 }
 

@@ -32,11 +32,11 @@ class RecordImport {
     into_.add_loss("the record has no constraints, ports, dynamic reservations or drains", "",
                    {Errs::Optimistic, record_.tasks.size()});
     if (!std::exchange(into_.has_role_list, true)) {
-      into_.add_loss("the record has no weights and quotas; add a file with /roles", "",
+      into_.add_loss("the record has no weights or quotas; add a file with /roles", "",
                      {Errs::Either});
     }
     if (record_.waiting > 0) {
-      into_.add_loss("left out tasks that still wait at the end", "",
+      into_.add_loss("left out tasks that are still waiting at the end", "",
                      {Errs::Optimistic, record_.waiting});
     }
     if (record_.gaps.empty()) return;
@@ -46,7 +46,7 @@ class RecordImport {
       length = std::min(length + (gap.to - gap.from), record_.to - record_.from);
       events += gap.events;
     }
-    into_.add_loss("tasks can be missing: the record has " + counted(record_.gaps.size(), "gap") +
+    into_.add_loss("tasks may be missing: the record has " + counted(record_.gaps.size(), "gap") +
                        " of " + to_text(length) +
                        (events > 0 ? ", and has lost " + counted(events, "event") : ""),
                    "", {Errs::Optimistic});
@@ -123,13 +123,13 @@ class RecordImport {
     const bool ran_before = task.start < begin_;
     if (!ran_before && task.wanted_since) past.wait = start - submit;
     if (!ran_before && !task.wanted_since) {
-      lose("tasks whose wait is unknown are submitted when they started", Errs::Optimistic);
+      lose("tasks whose wait is unknown are submitted at their start time", Errs::Optimistic);
     }
-    if (task.fate == Fate::Runs) lose("tasks that still run end with the record", Errs::Optimistic);
+    if (task.fate == Fate::Runs)
+      lose("tasks that are still running end when the record ends", Errs::Optimistic);
     if (task.end_is_unknown())
-      lose("tasks whose end is unknown end when last seen", Errs::Optimistic);
-    if (task.executor)
-      lose("left out the resources of executors, and groups of tasks", Errs::Optimistic);
+      lose("tasks with an unknown end time end when they were last seen", Errs::Optimistic);
+    if (task.executor) lose("left out executor resources and task groups", Errs::Optimistic);
     SnapshotFramework& framework = into_.frameworks[task.role + ' ' + task.framework_name];
     framework.name = task.framework_name;
     framework.role = task.role;
@@ -151,7 +151,7 @@ class RecordImport {
 }  // namespace
 
 void add_usage_record(const UsageRecord& record, ClusterSnapshot& into) {
-  if (record.tasks.empty()) return into.fail("the record has no task; expected at least one");
+  if (record.tasks.empty()) return into.fail("the record has no tasks; expected at least one");
   RecordImport(record, into).run();
 }
 

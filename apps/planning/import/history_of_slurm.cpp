@@ -56,16 +56,16 @@ std::map<std::string, std::string> queues_of(
 void SlurmCluster::read_policy(const SacctLog& log, std::span<const SacctJob> jobs) {
   if (!listings_.any_table() && !conf_.has_settings()) {
     into_.add_loss(
-        "jobs start by EASY backfilling, without Slurm's priorities, limits and reservations; "
-        "these need `sacctmgr -P show qos` and `scontrol show config`, or slurm.conf",
+        "jobs start by EASY backfilling, without Slurm's priorities, limits and reservations; to "
+        "include them, add `sacctmgr -P show qos` and either `scontrol show config` or slurm.conf",
         "", {Errs::Either, jobs.size()});
   } else if (config_.has("PriorityType")) {
     add_slurm_policy(
         {config_, listings_, jobs, log.period(), std::max(listed_at_, log.period().last), into_});
   } else {
     into_.fail(
-        "sacctmgr and sshare do not say which weights and limits apply; expected also the output "
-        "of `scontrol show config`, or slurm.conf");
+        "sacctmgr and sshare do not say which weights and limits apply; also pass the output of "
+        "`scontrol show config`, or slurm.conf");
   }
 }
 
@@ -75,7 +75,7 @@ void SlurmCluster::replay(SacctLog& log) {
   apply_conf();
   if (nodes_.empty()) {
     return into_.fail(
-        "sacct lists no nodes; expected also the output of `scontrol show node` or sinfo, or "
+        "sacct lists no nodes; also pass the output of `scontrol show node` or sinfo, or "
         "slurm.conf");
   }
   for (SnapshotAgent& agent : into_.agents) {
@@ -118,14 +118,14 @@ void SlurmCluster::replay(SacctLog& log) {
                                 (row->constraints.empty() ? "" : "-" + std::to_string(known));
     }
     if (row->nodes > 1 && !into_.slurm) {
-      into_.add_loss("jobs with several nodes can run on fewer nodes", row->id,
+      into_.add_loss("jobs that used several nodes may be placed on fewer nodes", row->id,
                      {Errs::Optimistic, 1});
     }
     if (!row->reservation.empty() &&
         (!into_.slurm ||
          std::ranges::count(into_.slurm->reservations, job.accounting.reservation.str(),
                             &SlurmPolicy::Reservation::name) == 0)) {
-      into_.add_loss("jobs with a reservation wait like others", row->id, {Errs::Either, 1});
+      into_.add_loss("jobs with a reservation wait like any other job", row->id, {Errs::Either, 1});
     }
   }
 }

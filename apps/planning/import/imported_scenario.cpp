@@ -117,8 +117,8 @@ Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
   }
   if (!any) {
     return refuse(
-        "--prices: no row has the price of an agent; expected instance types, nodes, or classes "
-        "such as " +
+        "--prices: no row matches any agent; expected rows that name instance types, nodes, or "
+        "classes such as " +
         quote_input(classes.front()));
   }
   currencies.erase("");
@@ -128,7 +128,7 @@ Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
     currencies.erase("$");
   if (currencies.size() > 1) {
     return refuse("--prices: the currencies are " + *currencies.begin() + " and " +
-                  *currencies.rbegin() + "; expected one");
+                  *currencies.rbegin() + "; expected a single currency");
   }
   if (!currencies.empty()) snapshot.currency = *currencies.begin();
   add_offered_types(snapshot, prices);

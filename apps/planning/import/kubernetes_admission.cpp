@@ -86,7 +86,7 @@ std::string Admission::add_runtime_class(PodShape& pod) const {
     if (facts_.find(kListedFact, "RuntimeClass") != nullptr)
       return "its runtime class does not exist";
     pod.losses
-        ["the overhead and the nodes of runtime classes are unknown; add `runtimeclasses` to "
+        ["the overhead and node selectors of runtime classes are unknown; add `runtimeclasses` to "
          "`kubectl get`"] = Errs::Either;
     return "";
   }
@@ -106,8 +106,8 @@ std::string Admission::apply_namespace(PodShape& pod) const {
   if ((!agrees || pod.rules.constraints.size() > before) &&
       find_label(space->labels, kSelectorSeen) == nullptr) {
     pod.losses
-        ["the node selector of a namespace counts, though the admission plugin PodNodeSelector may "
-         "be off"] = Errs::Pessimistic;
+        ["the node selector of a namespace is applied, though the PodNodeSelector admission plugin "
+         "may be disabled"] = Errs::Pessimistic;
   }
   return agrees ? security_refusal(pod.security_faults, space->labels)
                 : "its nodeSelector contradicts that of its namespace";
@@ -122,7 +122,7 @@ std::string Admission::apply_limit_ranges(PodShape& pod) {
     ranges[ranges.size() - 1 - i].add_defaults(reversed);
   }
   if (ranges.size() > 1 && reversed.resources.containers != pod.resources.containers)
-    pod.losses["limit ranges have different defaults, and the API server takes any of them"] =
+    pod.losses["limit ranges have different defaults, and the API server may apply any of them"] =
         Errs::Either;
   for (const PodResources::Container& container : pod.resources.containers) {
     for (const auto& [name, limit] : container.limits) {

@@ -69,7 +69,7 @@ void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<Snapshot
     } else if (group.owner_kind == "Node") {
       group.shape.rules.constraints = {having(kUnmatchableLabel)};
       group.shape
-          .losses["new nodes get none of the static pods that only some identical nodes have"] =
+          .losses["new nodes do not get static pods that run on only some of the identical nodes"] =
           Errs::Optimistic;
     } else {
       group.shape.losses
@@ -141,18 +141,19 @@ void resolve_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, Clus
     const std::int64_t missing =
         set.pods - static_cast<std::int64_t>(daemon.nodes.size() + daemon.waiting);
     if (missing > 0) {
-      into.add_loss("daemon sets report pods that the files lack", name,
+      into.add_loss("daemon sets report pods that are missing from the files", name,
                     {Errs::Optimistic, static_cast<std::uint64_t>(missing)});
     } else if (daemon.versions.empty() && daemon.waiting == 0) {
       into.add_remark(
-          "left out daemon sets that run on no node, and request nothing or are refused", name);
+          "left out daemon sets that run on no node and that either request nothing or are refused",
+          name);
     }
   }
   std::vector<Daemon*> unexplained;
   std::vector<std::pair<PodGroup*, const PodGroup*>> equals;
   for (auto& [name, daemon] : daemons) {
     if (daemon.versions.empty() && daemon.waiting > 0) {
-      into.add_loss("new nodes get no pod of daemon sets whose pods all wait", name,
+      into.add_loss("new nodes get no pod from daemon sets whose pods are all pending", name,
                     {Errs::Optimistic, daemon.waiting});
     }
     if (daemon.versions.empty()) continue;

@@ -211,7 +211,7 @@ void Facts::resolve_priority(PodShape& pod) {
   const std::int64_t real = pod.priority.value_or(0);
   pod.priority = bounded_priority(real);
   if (priorities_.try_emplace(*pod.priority, real).first->second != real) {
-    pod.shared_losses["different priorities at or beyond a billion became equal"] =
+    pod.shared_losses["different priorities at or beyond one billion are treated as equal"] =
         Errs::Pessimistic;
   }
 }

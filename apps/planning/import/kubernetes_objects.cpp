@@ -117,7 +117,7 @@ class ClusterReader {
       return;
     }
     if (kind == "Status")
-      return object["message"].refuse("objects instead of this error of the API server");
+      return object["message"].refuse("objects instead of this API server error");
     if (metadata["name"].text().empty()) return metadata["name"].refuse("metadata.name");
     const std::string space(metadata["namespace"].text("default"));
     note_time(metadata["creationTimestamp"]);
@@ -154,7 +154,7 @@ class ClusterReader {
     } else if (kind == "CSINode") {
       add_attach_limits(object);
     } else if ((custom && kind != "ScaledObject") || !facts_.read(object, kind, space)) {
-      into_.add_remark("left out objects that do not decide where pods run", std::string(kind));
+      into_.add_remark("left out objects that do not affect where pods run", std::string(kind));
     }
   }
 
@@ -214,7 +214,7 @@ class ClusterReader {
     }
     std::unordered_set<std::string>& names = pods_[space];
     if (!names.insert(name).second)
-      return into_.add_remark("left out pods that are listed again", name);
+      return into_.add_remark("left out pods that are listed more than once", name);
     if (node.empty() && !status["nominatedNodeName"].text().empty()) {
       into_.add_loss("no capacity is kept for waiting pods that have preempted others", name,
                      {Errs::Optimistic, 1});
@@ -332,9 +332,9 @@ class ClusterReader {
     for (PodGroup& group : groups_) {
       for (const std::string& claim : group.shape.claims) {
         if (users[claim] > 1 && label_of(claim, ".once") != nullptr) {
-          group.shape
-              .losses["pods that share a volume for one node or one pod can be placed apart"] =
-              Errs::Optimistic;
+          group.shape.losses
+              ["pods that share a single-node or single-pod volume may be placed on different "
+               "nodes"] = Errs::Optimistic;
         }
         const std::string* const driver = label_of(claim, ".driver");
         if (driver == nullptr) continue;
@@ -368,8 +368,8 @@ class ClusterReader {
       }
     }
     for (const std::string& name : reduced)
-      into_.add_loss("nodes that differ by less than a MiB have the size of the smallest", name,
-                     {Errs::Pessimistic, 0, 1});
+      into_.add_loss("nodes that differ by less than a MiB are given the size of the smallest",
+                     name, {Errs::Pessimistic, 0, 1});
   }
 
   void check_pod_list() {
@@ -434,12 +434,12 @@ class ClusterReader {
         for (const auto& [key, amount] : quota.hard) {
           if (quota.limits_role(key)) continue;
           losses
-              ["copies of a task are not held to quotas with scopes, for limits or for the number "
-               "of pods"] = Errs::Optimistic;
+              ["copies of a task are not checked against quotas that have scopes, or that cap "
+               "limits or the pod count"] = Errs::Optimistic;
         }
       }
       if (!fact.constraints.empty())
-        losses["only manifests get the node selector of their namespace"] = Errs::Optimistic;
+        losses["only pods from manifests get their namespace's node selector"] = Errs::Optimistic;
       for (const auto& [text, errs] : losses)
         into_.add_loss(text, space, {errs}, {.roles = {space}});
     }

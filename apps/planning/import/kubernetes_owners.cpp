@@ -34,7 +34,7 @@ std::string_view action_for_eviction(Field policy, Owner& job) {
 
 void read_job_limits(Field spec, Field status, Owner& job) {
   if (!spec["completions"] && status["succeeded"].integer() > 0)
-    job.refusal = "its Job starts no pod after one has succeeded";
+    job.refusal = "its Job starts no new pods once one has succeeded";
   const std::string_view action = action_for_eviction(spec["podFailurePolicy"], job);
   if (action == "Ignore") return;
   const std::int64_t failed = status["failed"].integer().value_or(0);

@@ -117,7 +117,7 @@ void read_pod_losses(Field spec, PodShape& pod) {
     pod.losses["pods of other schedulers are placed by the rules of kube-scheduler"] = Errs::Either;
   }
   if (!spec["resourceClaims"].items().empty()) {
-    pod.losses["left out the resource claims of pods for devices"] = Errs::Optimistic;
+    pod.losses["left out pods' resource claims for devices"] = Errs::Optimistic;
   }
   if (!spec["schedulingGates"].items().empty()) {
     pod.losses["left out scheduling gates, whose controllers can hold pods back or add rules"] =

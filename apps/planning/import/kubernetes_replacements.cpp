@@ -43,8 +43,8 @@ void merge_exclusion_rules(PodShape& pod, PodShape& next) {
   add_missing(next.terms, pod.terms);
   add_missing(next.rules.host_ports, pod.rules.host_ports);
   pod.shared_losses
-      ["pods have their own host ports and anti-affinity, and also those of their changed "
-       "templates"] = Errs::Pessimistic;
+      ["pods whose template has changed get the host ports and anti-affinity of both the pod and "
+       "the template"] = Errs::Pessimistic;
 }
 
 void note_new_requests(PodGroup& group, PodShape& next) {
@@ -57,13 +57,14 @@ void note_new_requests(PodGroup& group, PodShape& next) {
   };
   if (further(next.requests) != further(group.shape.requests))
     next.losses
-        ["replacements keep the extended resources of their pods, though they request others"] =
-        Errs::Either;
+        ["replacements keep the extended resources of the original pods, though they request "
+         "different ones"] = Errs::Either;
   const std::string needs = scenario_text(next.requests);
   if (needs == scenario_text(group.shape.requests)) return;
   next.rules.replacement = needs;
   if (needs.empty())
-    next.losses["replacements without requests keep those of their pods"] = Errs::Pessimistic;
+    next.losses["replacements without requests keep the requests of the original pods"] =
+        Errs::Pessimistic;
   for (const char* const name : {"memory", "ephemeral-storage"}) {
     if (scenario_milli(name, amount_in(next.requests, name), Rounding::Up) % 1000 != 0)
       next.losses[kFractionalRequests] = Errs::Pessimistic;
@@ -74,14 +75,14 @@ void take_rules(PodGroup& group, PodShape next, std::string refusal) {
   PodShape& pod = group.shape;
   if (has_more_than(pod, next)) {
     next.losses
-        ["pods have containers or rules that their templates lack, and their replacements can get "
+        ["pods have containers or rules that their templates lack, and their replacements may get "
          "them too"] = Errs::Either;
   }
   for (const placement::Label& label : next.rules.labels) {
     if (label.name != kRevisionLabel && std::ranges::count(pod.rules.labels, label) == 0)
       next.losses
-          ["replacements keep the labels of their pods, though their templates have others"] =
-          Errs::Either;
+          ["replacements keep the labels of the original pods, though their templates have "
+           "different labels"] = Errs::Either;
   }
   merge_exclusion_rules(pod, next);
   note_new_requests(group, next);
@@ -113,7 +114,7 @@ class Replacer {
     }
     for (const Growth& one : growths_) {
       if (grown_[one.quota][one.key] <= one.remaining) continue;
-      one.pod->losses["quotas have room for the larger replacements of only some pods"] =
+      one.pod->losses["quotas allow only some pods to be replaced by larger ones"] =
           Errs::Optimistic;
     }
   }
@@ -196,8 +197,9 @@ class Replacer {
         next.rules.preempts && (fact == nullptr ? pod.rules.preempts : fact->preempts);
     const auto priority = facts_.priority_of(next.priority_class);
     if (priority && pod.priority && priority != pod.priority)
-      next.losses["replacements keep the priority of their pods, though their class has another"] =
-          Errs::Either;
+      next.losses
+          ["replacements keep the priority of the original pods, though their priority class has a "
+           "different value"] = Errs::Either;
   }
 
   void replace(PodGroup& group) {

@@ -156,7 +156,7 @@ class JsonObjects {
 
   Result<void> expect(char mark) {
     if (take(mark)) return {};
-    if (text_.view().empty()) return invalid("the text is cut off");
+    if (text_.view().empty()) return invalid("the input is truncated");
     return invalid("unexpected " + quote_input(text_.view().substr(0, 20)));
   }
 
@@ -170,7 +170,7 @@ class JsonObjects {
       }
       if (text.size() > kObjectBytesMax) return invalid("a value is larger than 64 MiB");
     } while (grow_buffer());
-    return invalid("the text is cut off");
+    return invalid("the input is truncated");
   }
 
   // Doubles the buffered text, and returns false if there is no more input. An incomplete value is

@@ -160,8 +160,8 @@ void Facts::resolve_new_claim(const std::string* storage_class, PodShape& pod) c
   add_bound_volumes(*chosen, pod.rules.volumes);
   pod.losses[find_label(chosen->labels, ".follows-pod") == nullptr
                  ? "the zones or nodes of the volumes that unbound claims will get are unknown"
-                 : "the storage is assumed to have space for new volumes, and nodes to be able to "
-                   "attach them"] = Errs::Optimistic;
+                 : "the storage is assumed to have space for new volumes, and nodes are assumed to "
+                   "be able to attach them"] = Errs::Optimistic;
 }
 
 void Facts::resolve_volumes(PodShape& pod) const {

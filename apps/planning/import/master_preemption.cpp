@@ -28,8 +28,8 @@ void resolve_preemption(ClusterSnapshot& snapshot) {
   bool ranks = false;
   for (auto& [role, quota] : snapshot.quotas) {
     if (quota.lend && (quota.guarantees.empty() || !snapshot.preemption.value_or(true))) {
-      snapshot.add_remark("left out lend, which needs a guarantee and a master with --preemption",
-                          role);
+      snapshot.add_remark(
+          "left out `lend`, which requires a guarantee and a master with --preemption", role);
       quota.lend = false;
     }
     lends = lends || quota.lend;
@@ -41,8 +41,9 @@ void resolve_preemption(ClusterSnapshot& snapshot) {
                       (lends ? "on, as a role lends" : "off"));
   }
   if (!snapshot.preemption.value_or(false) || snapshot.system != SourceSystem::Mesos) return;
-  snapshot.add_loss("left out grace periods and away limits; all frameworks have offers: on_demand",
-                    "", {Errs::Optimistic});
+  snapshot.add_loss(
+      "left out grace periods and away limits; all frameworks use `offers: on_demand`", "",
+      {Errs::Optimistic});
 }
 
 }  // namespace meseta::planning

@@ -73,8 +73,9 @@ void add_fixed_ports(const std::string& ports, const SnapshotFramework& framewor
     return into.add_loss("left out the ports of tasks", task.name, {Errs::Optimistic, 1});
   }
   task.rules = into.add_rules(std::move(set));
-  into.add_loss("tasks keep ports below 31000 when they move, but these count as free resources",
-                task.name, {Errs::Either, 1});
+  into.add_loss(
+      "tasks keep ports below 31000 when they move, but those ports still count as free resources",
+      task.name, {Errs::Either, 1});
 }
 
 void resolve_master_rules(ClusterSnapshot& snapshot) {
@@ -104,7 +105,7 @@ void resolve_master_rules(ClusterSnapshot& snapshot) {
     }
   }
   if (movable == 0) return;
-  snapshot.add_loss("a master does not know by which rules frameworks place their tasks", "",
+  snapshot.add_loss("a master does not know the rules that frameworks use to place their tasks", "",
                     {Errs::Optimistic, movable});
 }
 

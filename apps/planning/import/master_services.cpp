@@ -91,13 +91,15 @@ void note_service_losses(const MasterServices::Service& service, bool knows_abil
     into.add_loss(text, name_with_namespace(service), {errs, service.instances});
   };
   if (terms.mixed_versions)
-    lose("services in an update have the rules of their new version", Errs::Either);
+    lose("services that are being updated use the rules of their new version", Errs::Either);
   if (service.at_least > 0 && service.healthy < service.instances)
-    lose("at_least also holds instances that are not healthy", Errs::Pessimistic);
+    lose("at_least also prevents unhealthy instances from moving", Errs::Pessimistic);
   if (service.at_least > 0 && service.healthy <= service.at_least && !terms.stops_first &&
       !is_planned_to_start_first(terms)) {
-    lose("at_least holds the instances of a limited spread, even if another place has room",
-         Errs::Pessimistic);
+    lose(
+        "at_least prevents instances with a spread limit from moving, even if another place has "
+        "free capacity",
+        Errs::Pessimistic);
   }
   // The service's instances never move to another agent, so the losses below do not apply.
   if (terms.is_bound && !terms.everywhere) return;

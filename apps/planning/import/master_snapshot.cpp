@@ -94,8 +94,8 @@ class MasterSnapshot final : public MasterStateHandler {
       if (ports.empty()) ports = executor.mapped().ports;
       busy_executors_.insert(key);
     } else if (service == nullptr && busy_executors_.contains(key)) {
-      into_.add_loss("tasks that share an executor move one by one, and without it", imported.name,
-                     {Errs::Optimistic, 1});
+      into_.add_loss("tasks that share an executor move one by one, without their executor",
+                     imported.name, {Errs::Optimistic, 1});
     }
     SnapshotFramework& part = framework_for(task.framework, resources.role);
     if (ports.size() > 2) services_.add_ports(ports, service, imported, into_);

@@ -156,7 +156,8 @@ class TypeOfferer {
             offer.type.name);
         if (offer.type.architecture.empty()) {
           snapshot_.add_remark(
-              "the price list has no architecture, so from their names, types are assumed to be " +
+              "the price list gives no architecture, so based on their names, types are assumed to "
+              "be " +
                   architecture,
               offer.type.name);
         }
@@ -179,7 +180,7 @@ class TypeOfferer {
       if (present_.contains({key, spot}) || (price ? (*price)->spot != spot : spot)) continue;
       std::string why;
       if (!price || (*price)->monthly == 0 || type.cpus == 0 || type.mem == 0) {
-        why = "without one readable price and size";
+        why = "that lack a single readable price and size";
       } else if (!is_currency((*price)->currency)) {
         why = "in another currency";
       } else if (type.has_gpus) {
@@ -210,7 +211,8 @@ class TypeOfferer {
       whole = {std::max(whole.cpus, listed->second.cpus), std::max(whole.mem, listed->second.mem)};
     if (whole.mem <= model.total.mem)
       snapshot_.add_remark(
-          "types in the price list reserve no memory for the system, as their model shows none",
+          "types in the price list reserve no memory for the system, as the node they are modeled "
+          "on reserves none",
           model.name);
     const auto allocatable = [&](std::int64_t size, std::int64_t SnapshotAmounts::*part) {
       return static_cast<std::int64_t>(Int128{size} * (model.total.*part) /

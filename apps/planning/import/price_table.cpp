@@ -220,12 +220,12 @@ Result<PriceHeadings> find_price_headings(meseta::Rows& rows, const std::string&
       const std::int64_t hours = period_hours(found.prices[i]);
       if (hours != 0 && hours != period_hours(found.prices[0])) continue;
       return rows.refuse_row(quote_input(found.prices[0]) + " and " + quote_input(found.prices[i]) +
-                             " both have prices; expected one such column");
+                             " both have prices; expected only one price column");
     }
     return found;
   }
   return refuse(file +
-                ": no row names the columns; expected one such as `instance type,price per hour`");
+                ": there is no header row; expected one such as `instance type,price per hour`");
 }
 
 }  // namespace
@@ -334,14 +334,14 @@ Result<PriceTable::Price> PriceTable::price_of(const Entry& entry) const {
   std::int64_t hours = period_hours(entry.cell);
   if (hours == 0) hours = period_hours(entry.notes);
   if (hours == 0)
-    return expected("its period too, as in 0.38/h or in the heading `price per month`");
+    return expected("a price with a period, as in 0.38/h or in the heading `price per month`");
   const std::string_view digits = price_number(entry.cell);
   char mark = decimal_mark_of(digits);
   if (mark == 0 && decimal_marks_.size() == 1) mark = decimal_marks_[0];
   if (const std::size_t at = digits.find_first_of(".,");
       mark == 0 && at != std::string_view::npos) {
     if (hours != 1 || digits[at] == ',')
-      return expected("a number that can be read in only one way, such as 1234 or 1.2340");
+      return expected("an unambiguous number, such as 1234 or 1.2340");
     mark = '.';
   }
   const auto number = grouped_number(digits, mark);

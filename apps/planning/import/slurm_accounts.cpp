@@ -76,7 +76,7 @@ class SlurmAccounts {
     }
     for (const std::string column : {"GrpJobs", "GrpTRES"}) {
       if (enforced_ && !row.has(column))
-        site_.add_loss("a table of sacctmgr lacks " + column, "", Errs::Optimistic);
+        site_.add_loss("a sacctmgr table lacks " + column, "", Errs::Optimistic);
     }
   }
 
@@ -161,7 +161,7 @@ class SlurmAccounts {
       const JobAccounting& of = job.accounting;
       const Key key{of.account.str(), of.user.str()};
       if (to_.weight_fair_share > 0 && !known_.contains(key))
-        site_.into.add_loss("users that no source lists have one share", key.second,
+        site_.into.add_loss("users that are not listed in any source get one share", key.second,
                             {Errs::Either, 1});
       const auto qos = std::ranges::find(to_.qos, of.qos.str(), &SlurmQos::name);
       const Duration start = job.submit + job.recorded_wait.value_or(Duration{});
@@ -194,7 +194,7 @@ class SlurmAccounts {
         one.shares_of_parent = true;
         one.parent.clear();
       } else if (!known_.contains({one.parent, ""})) {
-        site_.add_loss("accounts whose parent is unknown are at the top", one.name);
+        site_.add_loss("accounts whose parent is unknown are placed at the top level", one.name);
         one.parent.clear();
       }
       children.emplace(one.parent, one.name);

@@ -75,7 +75,7 @@ void SlurmCluster::add(const SlurmNodes& nodes) {
   const auto devices = slurm_resources(nodes.gres);
   if (!devices) {
     return into_.fail(quote_input(nodes.names.front()) + ": gres is " + quote_input(nodes.gres) +
-                      "; expected a text such as gpu:a100:4");
+                      "; expected a value such as gpu:a100:4");
   }
   const std::string state = slurm_lower(nodes.state);
   const bool full = state.starts_with("alloc");
@@ -98,7 +98,8 @@ void SlurmCluster::add(const SlurmNodes& nodes) {
       if (!devices->other.empty())
         into_.add_loss(kSlurmOthersLoss, devices->other, {Errs::Either, 0, 1});
       if (state.empty())
-        into_.add_loss("nodes without a state take jobs", name, {Errs::Optimistic, 0, 1});
+        into_.add_loss("nodes without a state are assumed to accept jobs", name,
+                       {Errs::Optimistic, 0, 1});
       if (nodes.threads > 1) {
         into_.add_loss("Slurm can round the CPUs of new jobs up to whole cores", name,
                        {Errs::Optimistic, 0, 1});
@@ -135,7 +136,7 @@ void SlurmCluster::add(SlurmJob job) {
   if (is({"suspended", "s"}))
     return into_.add_loss("left out suspended jobs", job.id, {Errs::Optimistic, 1});
   if (has_ended || (!runs && !is({"pending", "pd", "requeued", "rq"}))) {
-    return into_.add_remark("left out jobs that neither run nor wait", job.id);
+    return into_.add_remark("left out jobs that are neither running nor pending", job.id);
   }
   job.sharing = slurm_lower(job.sharing);
   if (job.sharing == "user" && !job.user.empty()) exclusive_users_.insert(job.user);
@@ -150,9 +151,9 @@ void SlurmCluster::add(SlurmJob job) {
   } else if (!kept.array.empty()) {
     placed.copies = slurm_array_size(kept.array).value_or(0);
     if (placed.copies == 0) {
-      return into_.fail("job " + quote_input(kept.id) + " has the array " +
-                        quote_input(kept.array) +
-                        "; expected a whole list such as 1-9,20, or the output of squeue --array");
+      return into_.fail(
+          "job " + quote_input(kept.id) + " has the array " + quote_input(kept.array) +
+          "; expected a complete list such as 1-9,20, or the output of squeue --array");
     }
   }
   if (!kept.sum.other.empty())
@@ -231,7 +232,7 @@ void SlurmCluster::add_running(const Placed& placed, std::map<std::string, NodeR
   split("gpus", job.sum.amounts.gpus, &SlurmJob::Part::gpus);
   for (const auto& [name, milli] : job.sum.amounts.others) split(name, milli, nullptr);
   if (guessed)
-    into_.add_loss("guessed what jobs have on each of their nodes", job.id,
+    into_.add_loss("guessed how the resources of jobs are split across their nodes", job.id,
                    {Errs::Either, needs.size()});
   SnapshotFramework& framework = framework_of(job);
   const std::uint32_t rules = rules_of(placed);

@@ -135,8 +135,9 @@ void SlurmConf::read_line(std::string_view line, std::size_t number) {
   const std::string_view word = line.substr(0, line.find_first_of(" \t="));
   if (line.empty()) return;
   if (same_word(word, "Include")) {
-    return into_.add_loss("files that slurm.conf includes count only if they are sources too",
-                          std::string(trimmed(line.substr(word.size()))), {Errs::Either});
+    return into_.add_loss(
+        "files that slurm.conf includes are read only if they are also given as sources",
+        std::string(trimmed(line.substr(word.size()))), {Errs::Either});
   }
   const std::string place = "line " + std::to_string(number);
   const auto pairs = conf_pairs(line);
@@ -144,7 +145,7 @@ void SlurmConf::read_line(std::string_view line, std::size_t number) {
     // The message does not show the line, because the line can contain a password.
     return into_.fail(place +
                       " is not a slurm.conf setting; expected KEY=VALUE with quotes around a value "
-                      "that has blanks, or a comment after '#'");
+                      "that contains spaces, or a comment after '#'");
   }
   const bool of_nodes = same_word(word, "NodeName");
   const bool of_partition = same_word(word, "PartitionName");
@@ -159,7 +160,7 @@ void SlurmConf::read_line(std::string_view line, std::size_t number) {
   } else if (same_word(word, "NodeSet")) {
     node_sets_.insert_or_assign(name, listing);
   } else if (same_word(word, "DownNodes")) {
-    into_.add_loss("left out DownNodes of slurm.conf", name, {Errs::Optimistic});
+    into_.add_loss("left out DownNodes in slurm.conf", name, {Errs::Optimistic});
   } else {
     settings_.add(listing);
     has_settings_ = true;

@@ -139,7 +139,7 @@ SlurmJob slurm_job(Json job, std::int64_t now, ClusterSnapshot& snapshot) {
   const auto sum = slurm_resources(tres);
   if (!sum || (tres.empty() && (waits || parsed.state == "RUNNING"))) {
     snapshot.fail("job " + quote_input(parsed.id) + ": tres_alloc_str or tres_req_str is " +
-                  quote_input(tres) + "; expected a text such as cpu=8,mem=16G,node=2");
+                  quote_input(tres) + "; expected a value such as cpu=8,mem=16G,node=2");
   }
   parsed.sum = sum.value_or(SlurmResources());
   const auto complete = [&](const std::string& devices, std::int64_t times) {

@@ -108,7 +108,8 @@ SlurmNodes nodes_of_conf(const SlurmConf& conf, const SlurmListing& line) {
       line.number("CPUs", 1'000'000).value_or(sockets * parts("CoresPerSocket") * threads);
   if (cpus > 1'000'000) line.fail("CPUs", "at most 1000000 in all sockets");
   if (!line.has("RealMemory"))
-    line.fail("RealMemory", "the memory in MiB, or also the output of `scontrol show node`");
+    line.fail("RealMemory",
+              "the memory in MiB; alternatively, add the output of `scontrol show node`");
   const std::int64_t mem = line.number("RealMemory", 1'000'000'000).value_or(0);
   const bool unknown = line.lists("State", "UNKNOWN") || line.lists("State", "CLOUD");
   std::int64_t set_aside = line.count("CoreSpecCount", 0) * threads;
@@ -200,7 +201,7 @@ bool SlurmCluster::read_records(std::string_view text) {
     }
     if (key == "JobId" || key.starts_with("JOBID")) {
       into_.fail("line " + std::to_string(rows.number()) +
-                 ": these are jobs; expected them from squeue, in a file of their own");
+                 ": this line starts a list of jobs; expected squeue output in a separate file");
       return true;
     }
     // A `NodeName` row with `CoreIDs` starts no new record. It lists the cores that a reservation

@@ -61,7 +61,7 @@ void SlurmCluster::apply_partitions() {
       into_.add_loss("the settings of partitions are unknown; add `scontrol show partition`", "",
                      {Errs::Either, 0, 1});
     if (all.limited)
-      into_.add_loss("left out who may use partitions, and their limits", node,
+      into_.add_loss("left out the access restrictions and limits of partitions", node,
                      {Errs::Optimistic, 0, 1});
     if (all.has_time_limit)
       into_.add_loss("left out the time limits of partitions", node, {Errs::Optimistic, 0, 1});
@@ -74,7 +74,8 @@ void SlurmCluster::check_settings() {
   const LossExtent all{Errs::Optimistic, 0, nodes_.size()};
   const std::string enforced = config_.text("AccountingStorageEnforce");
   if (listings_.any_table())
-    into_.add_remark("left out sacctmgr and sshare, which only a replay of sacct uses");
+    into_.add_remark(
+        "left out sacctmgr and sshare output, which is used only to replay sacct logs");
   if (enforced.empty()) {
     into_.add_loss("accounts and QOS can have limits; add `scontrol show config`", "", all);
   } else if (enforced != "none") {
@@ -104,7 +105,7 @@ void SlurmCluster::apply_reservations() {
       into_.add_loss("reservations that begin later do not block jobs", name,
                      {Errs::Optimistic, 0, agents});
     } else if (reservation.partial) {
-      into_.add_loss("reservations of some cores take their whole nodes", name,
+      into_.add_loss("reservations of only some cores are treated as reserving whole nodes", name,
                      {Errs::Either, 0, agents});
     }
   }
@@ -159,7 +160,7 @@ std::uint32_t SlurmCluster::rules_of(const Placed& placed) {
   const LossExtent extent{Errs::Optimistic, placed.tasks()};
   placement::Rules job_rules = partition_rules(job);
   if (!partitions_.empty() && job_rules.constraints.empty() && job_rules.any_of.empty()) {
-    into_.add_loss("jobs of unknown partitions can use any node", job.id, extent);
+    into_.add_loss("jobs in unknown partitions can use any node", job.id, extent);
   }
   job_rules.name = "job-" + job.id;
   job_rules.replaced = job.requeues;

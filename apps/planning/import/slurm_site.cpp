@@ -81,8 +81,7 @@ void note_other_slurm_settings(const SlurmSite& site) {
   }
   if (site.config.lists("SelectTypeParameters", "CR_LLN")) site.add_loss("left out CR_LLN");
   site.add_loss(
-      "today's policy applies to the whole log, without the nice values of jobs and the limits of "
-      "arrays");
+      "today's policy applies to the whole log, without job nice values or job array limits");
 }
 
 void read_slurm_partitions(const SlurmSite& site, SlurmPolicy& to) {

@@ -145,7 +145,7 @@ SlurmNodes nodes_of_row(SlurmTable& table) {
   nodes.threads = table.value({"THREADS"}, slurm_count, "an integer");
   if (nodes.names.size() != 1) return nodes;
   if (table.has({"CPUS(A/I/O/T)"}))
-    nodes.used_cpus = table.value({"CPUS(A/I/O/T)"}, allocated_cpus, "a text such as 2/6/0/8");
+    nodes.used_cpus = table.value({"CPUS(A/I/O/T)"}, allocated_cpus, "a value such as 2/6/0/8");
   if (table.has({"ALLOCMEM"}))
     nodes.used_mem_milli = table.value({"ALLOCMEM"}, slurm_memory, "a size such as 64000");
   nodes.used_gres = table.text({"GRES_USED"});
@@ -162,7 +162,7 @@ SlurmResources sum_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
   sum.amounts = {.cpus = table.value({"CPUS"}, slurm_count, "an integer") * 1000,
                  .mem = std::min(mem * sum.nodes, kSnapshotMilliMax)};
   snapshot.add_loss(
-      "`squeue -o` does not show --mem-per-cpu and --gpus, so jobs with these are too small; "
+      "`squeue -o` does not show --mem-per-cpu and --gpus, so jobs that use them appear too small; "
       "`squeue --json` does",
       "", {Errs::Optimistic, static_cast<std::uint64_t>(sum.nodes)});
   return sum;
@@ -189,9 +189,9 @@ SlurmJob job_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
     job.id.erase(open);
   }
   job.sum = table.has({"TRES_ALLOC"})
-                ? table.value({"TRES_ALLOC"}, slurm_resources, "a text such as cpu=8,mem=16G")
+                ? table.value({"TRES_ALLOC"}, slurm_resources, "a value such as cpu=8,mem=16G")
                 : sum_of_row(table, snapshot);
-  const std::string expected = "a text such as gres/gpu:2";
+  const std::string expected = "a value such as gres/gpu:2";
   const SlurmResources of_job = table.value({"TRES_PER_JOB"}, slurm_resources, expected);
   const SlurmResources of_node = table.value({"TRES_PER_NODE", "GRES"}, slurm_resources, expected);
   job.sum.complete_gpus(of_job, 1);

@@ -71,15 +71,15 @@ Result<void> SnapshotReader::add_kubernetes(TextStream text, const std::string& 
 Result<void> SnapshotReader::check_added(SourceSystem system, const std::string& source) {
   if (snapshot_.error) return refuse(source + ": " + snapshot_.error->message);
   if (system == SourceSystem::Unknown) {
-    return refuse(
-        source +
-        ": unknown content; expected /state or /roles of a master, the JSON or YAML of `kubectl "
-        "get nodes,pods`, or the output of sinfo, squeue or sacct, as JSON or with its headings, "
-        "or slurm.conf");
+    return refuse(source +
+                  ": unknown content; expected a master's /state or /roles, the output of `kubectl "
+                  "get nodes,pods` (JSON or YAML), the output of sinfo, squeue or sacct (JSON, or "
+                  "text with headings), or slurm.conf");
   }
   if (snapshot_.system != SourceSystem::Unknown && snapshot_.system != system) {
-    return refuse(source + ": the file is from " + system_name(system) + ", an earlier one from " +
-                  system_name(snapshot_.system) + "; expected files of one cluster");
+    return refuse(source + ": the file is from " + system_name(system) +
+                  ", but an earlier file is from " + system_name(snapshot_.system) +
+                  "; expected files from one cluster");
   }
   snapshot_.system = system;
   return {};

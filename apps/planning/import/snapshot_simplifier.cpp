@@ -68,8 +68,8 @@ void resolve_cordon(SnapshotAgent& agent, bool all_agents, ClusterSnapshot& snap
   const bool closed = agent.terms.cordoned || !agent.closed_reason.empty();
   agent.terms.cordoned = closed && !all_agents;
   if (all_agents && (std::erase_if(agent.terms.taints, is_cordoning_taint) > 0 || closed)) {
-    snapshot.add_loss("--all-agents has opened agents that take no new tasks", agent.name,
-                      {Errs::Optimistic, 0, 1});
+    snapshot.add_loss("--all-agents has enabled agents that currently accept no new tasks",
+                      agent.name, {Errs::Optimistic, 0, 1});
   } else if (!agent.closed_reason.empty()) {
     snapshot.add_remark(
         "agents that " + agent.closed_reason + " take no new tasks (see --all-agents)", agent.name);
@@ -103,7 +103,7 @@ std::set<std::string> simplify_agents(ClusterSnapshot& snapshot, bool all_agents
   std::vector<SnapshotAgent> kept;
   for (SnapshotAgent& agent : snapshot.agents) {
     if (!seen.insert(agent.id).second) {
-      snapshot.add_remark("left out agents that were listed before", agent.name);
+      snapshot.add_remark("left out agents that are listed more than once", agent.name);
       continue;
     }
     round_agent(agent, snapshot);
@@ -145,7 +145,7 @@ Result<void> derive_domains(ClusterSnapshot& snapshot, const std::vector<std::st
     for (const std::string& name : attributes) {
       const auto found = agent.attributes.find(name);
       if (found == agent.attributes.end()) {
-        snapshot.add_loss("agents lack an attribute of --domain-from", agent.name,
+        snapshot.add_loss("agents lack an attribute named in --domain-from", agent.name,
                           {Errs::Either, 0, 1});
         break;
       }
@@ -229,7 +229,7 @@ void simplify_tasks(ClusterSnapshot& snapshot, const std::set<std::string>& gone
             snapshot.add_rules({.name = "no-resources", .labels = {{"resources", "none"}}});
       }
       if (!task.past && !seen.insert(task.name + ' ' + task.agent).second) {
-        snapshot.add_remark("left out tasks that were listed before", task.name);
+        snapshot.add_remark("left out tasks that are listed more than once", task.name);
         continue;
       }
       if (!task.agent.empty() && !agents.contains(task.agent)) {
@@ -265,7 +265,7 @@ void simplify_weights(ClusterSnapshot& snapshot) {
   for (auto& [role, weight] : snapshot.weights) {
     const std::int64_t valid = std::clamp<std::int64_t>(weight, 1, kSeenWeightMilliMax);
     if (std::exchange(weight, valid) != valid) {
-      snapshot.add_loss("moved weights into the range from 0.001 to 1048.576", role);
+      snapshot.add_loss("clamped weights to the range from 0.001 to 1048.576", role);
     }
   }
   std::erase_if(snapshot.weights, [](const auto& one) { return one.second == 1000; });

@@ -66,8 +66,9 @@ void add_unlisted_use(ClusterSnapshot& snapshot) {
   for (const SnapshotAgent& agent : snapshot.agents) {
     const ListedUse& listed = uses.at(agent.id);
     if (listed.sum.excess_over(agent.total) != SnapshotAmounts()) {
-      snapshot.add_loss("agents have less than their tasks need, so some of these wait", agent.name,
-                        {Errs::Either, listed.tasks, 1});
+      snapshot.add_loss(
+          "agents have fewer resources than their tasks need, so some of those tasks wait",
+          agent.name, {Errs::Either, listed.tasks, 1});
     }
     add_unlisted_tasks(agent, listed, snapshot);
   }

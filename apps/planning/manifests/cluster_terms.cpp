@@ -50,7 +50,7 @@ void check_node_labels(PodShape& pod, const Scenario& cluster) {
     for (const std::string_view key : placement::values_of(list)) replaced.emplace(key);
   }
   if (replaced.contains("*")) {
-    pod.losses["the scenario is anonymous, so the names and labels in manifests match nothing"] =
+    pod.losses["the scenario is anonymized, so the names and labels in manifests match nothing"] =
         Errs::Either;
   }
   for (const Condition* const one : node_conditions(pod.rules)) {

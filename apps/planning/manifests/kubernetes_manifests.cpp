@@ -164,7 +164,7 @@ void ManifestReader::add(Field object, std::string_view kind, const std::string&
   } else if (!facts_.read(object, kind, space)) {
     ++skipped_[std::string(kind)];
     if (!is_without_pods(object, kind))
-      add_loss("left out the pods that an operator can start or change for the kind " +
+      add_loss("left out the pods that an operator can start or change for objects of kind " +
                    std::string(kind),
                Errs::Optimistic, 0);
   } else if (kind == "ResourceQuota") {
@@ -221,7 +221,7 @@ std::string ManifestReader::charge_quotas(const WantedWorkload& workload, PodSha
     pod.losses["a quota for " + tightest + " may be too small for the new pods"] = Errs::Optimistic;
     return "";
   }
-  if (admitted == 0) return "a quota refuses it: it exceeds " + tightest;
+  if (admitted == 0) return "it exceeds the quota for " + tightest;
   pod.losses["if a quota admits only part of a workload, none of its pods is placed"] =
       Errs::Pessimistic;
   return "a quota for " + tightest + " has room for only " + std::to_string(admitted) + " of its " +
@@ -268,7 +268,8 @@ void ManifestReader::add_workload(Field object, const Deferred& workload, Admiss
   check_injection(pod, shape, facts_);
   SnapshotAmounts needs = facts_.resolve(shape);
   if (needs.gpus % 1000 != 0 || needs.gpus / 1000 > Cards::kCountMax) {
-    pod["spec"]["containers"].refuse("containers with whole GPUs, at most 1024");
+    pod["spec"]["containers"].refuse(
+        "containers that request a whole number of GPUs, at most 1024");
   }
   adapt_to_cluster(shape, needs, cluster_, facts_);
   shape.losses.merge(shape.shared_losses);
@@ -312,7 +313,7 @@ Result<void> ManifestReader::finish() {
     if (!names.empty()) into_.notes.push_back(what + ": " + join_texts(names, ", ") + ".");
   };
   note("Skipped", kinds);
-  note("These request no resources", without_requests_);
+  note("Workloads without resource requests", without_requests_);
   return {};
 }
 

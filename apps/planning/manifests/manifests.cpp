@@ -58,7 +58,7 @@ Result<std::vector<std::string>> manifest_files(const std::string& path, Manifes
     const std::string name = entry->path().filename().string();
     if (name.starts_with('.')) continue;
     if (kubernetes::is_one_of(name, {"Chart.yaml", "kustomization.yaml", "kustomization.yml"})) {
-      return refuse(path + ": the folder has " + name + "; expected the output of " +
+      return refuse(path + ": the folder contains " + name + "; expected the output of " +
                     (name == "Chart.yaml" ? "`helm template`" : "`kubectl kustomize`"));
     }
     if (std::error_code ignored; entry->is_directory(ignored)) {
@@ -70,7 +70,7 @@ Result<std::vector<std::string>> manifest_files(const std::string& path, Manifes
   }
   if (error)
     return refuse("cannot read " + path + ": " + error.message() + "; expected a readable folder");
-  if (has_folders) into.notes.push_back("Skipped: the folders in " + path + ".");
+  if (has_folders) into.notes.push_back("Skipped: the subfolders of " + path + ".");
   std::sort(found.begin(), found.end());
   return found;
 }

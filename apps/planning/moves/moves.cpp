@@ -387,20 +387,21 @@ std::vector<UnfitCount> unfit_reasons_of(const Arrangement& cluster, const Moves
   if (move.to != kNowhere) return {};
   if (why == "not-replaced") {
     const std::string& cause = cluster.rules_of(move.task).why_not_replaced;
-    return {{why, "nothing starts it again" + (cause.empty() ? "" : ": " + cause)}};
+    return {{why, "nothing would restart it" + (cause.empty() ? "" : ": " + cause)}};
   }
   const auto budget = [&](std::size_t i) -> const PlanBudget& {
     return cluster.budgets()[cluster.budgets_of(move.task)[i]];
   };
   if (why == "budgets") {
-    return {{why, "both budgets " + budget(0).name + " and " + budget(1).name + " select it"}};
+    return {{why, "it is covered by two budgets, " + budget(0).name + " and " + budget(1).name}};
   }
   if (why == "budget" && budget(0).is_at_least)
-    return {{why, "at_least of " + budget(0).name + " allows no more instances to stop"}};
+    return {
+        {why, "the at_least setting of " + budget(0).name + " allows no more instances to stop"}};
   if (why == "budget") {
     return {{why, "the budget " + budget(0).name +
                       (budget(0).away_max == 0 ? " allows no eviction"
-                                               : " is used up by tasks without a place")}};
+                                               : " is used up by tasks that cannot be placed")}};
   }
   const std::uint32_t shape = cluster.shape_of(move.task);
   const auto found = moves.unfit_reasons.find(shape);

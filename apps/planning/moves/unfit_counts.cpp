@@ -156,7 +156,7 @@ std::string_view reason_of(Arrangement& cluster, std::uint32_t shape,
 
 std::string limit_in_words(const std::string& limit) {
   using enum placement::Rule;
-  if (limit == "quota-limit") return "the quota limit of the role";
+  if (limit == "quota-limit") return "the role's quota limit";
   if (limit == "quota-guarantee") return "the guarantees of other roles";
   if (limit == "max-offer") return "policy.max_offer";
   if (limit == "protected") return "the protection of other tasks from preemption";
@@ -174,7 +174,7 @@ std::string unfit_text(const std::vector<UnfitCount>& reasons) {
     text += (text.empty() ? "" : ", ") + one.text;
     if (one.agents > 0) text += " (" + counted(one.agents, "agent") + ")";
   }
-  return text.empty() ? "no agent takes tasks" : text;
+  return text.empty() ? "no agent accepts tasks" : text;
 }
 
 void write_unfit_reasons(JsonWriter& json, const std::vector<UnfitCount>& reasons) {

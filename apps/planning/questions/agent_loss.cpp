@@ -77,7 +77,7 @@ RunPlan AgentLoss::added_to(RunPlan plan, std::uint64_t seed) const {
 }
 
 std::string AgentLoss::timing_text() const {
-  return (at ? "at " + to_text(*at) : "at the peak of the load and at other times") +
+  return (at ? "at " + to_text(*at) : "at peak load and at other times") +
          ", until the end of the run";
 }
 

@@ -87,7 +87,7 @@ Result<std::vector<std::uint32_t>> classes_matching(const Scenario& scenario,
     if (glob_matches(pattern, scenario.cluster[i].name)) found.push_back(i);
   }
   if (!found.empty()) return found;
-  return refuse(quoted_value("--class", pattern) + ": no class of agents has this name" +
+  return refuse(quoted_value("--class", pattern) + ": no agent class has this name" +
                 known_names(pattern, names_of_classes(scenario), "a class"));
 }
 

@@ -168,7 +168,7 @@ std::string GoalRuns::violation_note() const {
   for (const GoalRun& run : all) {
     if (run.violation.empty()) continue;
     return "Seed " + std::to_string(run.seed) +
-           " violated an invariant and counts as a miss: " + run.violation;
+           " violated an invariant and counts as missing the goals: " + run.violation;
   }
   return "";
 }

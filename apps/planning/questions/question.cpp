@@ -13,7 +13,8 @@ Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals) {
     if (!goal) return refuse(quoted_value("--goal", text) + ": " + goal.error().message);
     if (depends_on_computer(goal->path)) {
       return refuse(quoted_value("--goal", text) +
-                    ": this figure depends on the machine; expected a simulated one");
+                    ": this figure depends on the machine that runs the simulation; expected a "
+                    "simulated figure");
     }
     const std::string why = why_unmeasured(*goal, plan.scenario);
     if (!why.empty()) return refuse(quoted_value("--goal", text) + ": " + why);

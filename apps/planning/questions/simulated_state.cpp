@@ -195,7 +195,8 @@ Result<ClusterState> simulated_state(const RunPlan& plan, std::uint64_t seed,
   running.mark(world.start(), -1);
   world.run_until(at ? world.start() + *at : kTimeMax);
   if (const std::vector<std::string> violations = world.violations(); !violations.empty()) {
-    return refuse("an invariant was violated: " + violations.front() + "; repeat it with " + again);
+    return refuse("an invariant was violated: " + violations.front() + "; reproduce it with " +
+                  again);
   }
   if (at) running.mark(world.start() + *at);
   state.at = running.peak_at - world.start();

@@ -72,7 +72,7 @@ Result<ValueRange> ValueRange::parse(const Texts& texts) {
                                                       : "a percentage";
   const auto min = parse_of_kind(range.kind, texts.min.value_or("0"));
   if (!min || *min > range.max) {
-    return invalid_value("--min", *texts.min, like + " up to " + texts.max + ", which is --max");
+    return invalid_value("--min", *texts.min, like + " no greater than --max (" + texts.max + ")");
   }
   range.min = *min;
   const auto step =

@@ -68,7 +68,7 @@ PageChart policy_waits(Runs runs, const std::string& title, Duration Spread::*wh
 std::vector<PageChart> policy_charts(Runs runs, const std::string& noun) {
   std::vector<PageChart> charts{
       policy_waits(runs, "Mean wait of " + noun, &Spread::mean),
-      policy_waits(runs, "99th percentile of the wait of " + noun, &Spread::p99)};
+      policy_waits(runs, "99th percentile wait of " + noun, &Spread::p99)};
   PageChart use{
       .title = "Resources used", .unit = PageChart::Unit::Fraction, .steps = {"CPUs", "memory"}};
   if (any_uses_gpus(runs)) use.steps.insert(use.steps.end(), {"GPUs", "free GPUs fragmented"});
@@ -151,10 +151,10 @@ std::vector<FigurePage::Headline> policy_headlines(Runs runs, Runs good) {
        "one run each, with seed " + std::to_string(runs.front().summary.seed)}};
   const auto waits = [](const ComparedRun& run) { return run.summary.waiting.count > 0; };
   if (!good.empty() && std::all_of(good.begin(), good.end(), waits)) {
-    const std::string among = good.size() < runs.size() ? " within the goals" : "";
+    const std::string among = good.size() < runs.size() ? " that meets the goals" : "";
     headlines.push_back(
         lowest_headline(good, "Lowest mean wait" + among, [](Of run) { return run.waiting.mean; }));
-    headlines.push_back(lowest_headline(good, "Lowest 99th percentile of waits" + among,
+    headlines.push_back(lowest_headline(good, "Lowest 99th percentile wait" + among,
                                         [](Of run) { return run.waiting.p99; }));
   }
   return headlines;
@@ -176,8 +176,8 @@ std::string policy_answer(Runs runs, Runs good, const std::string& noun) {
   if (std::all_of(good.begin(), good.end(), same))
     return with_capital(text + noun + " wait equally long with each policy.");
   const auto best = lowest_headline(good, "", [](const Summary& run) { return run.waiting.mean; });
-  return with_capital(text + noun + " wait least with " + best.note + ": " + best.value +
-                      " on average.");
+  return with_capital(text + noun + " have the shortest wait with " + best.note + ": " +
+                      best.value + " on average.");
 }
 
 FigurePage::Table policy_money_table(Runs runs) {

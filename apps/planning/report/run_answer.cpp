@@ -33,7 +33,7 @@ std::string load_clause(const Counts& counts, const Spread& waiting, const std::
     text += counts.submitted == 1 ? " was submitted" : " were submitted";
   }
   const std::uint64_t never = counts.pending + counts.withdrawn;
-  return never == 0 ? text : text + ", " + with_separators(never) + " never started";
+  return never == 0 ? text : text + " (" + with_separators(never) + " never started)";
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ std::string run_answer(const Summary& summary, const RunLayout& layout) {
                              : "GPUs were") +
           " in use";
   if (const Money& money = summary.money; money.priced) {
-    text += (money.unpriced_agents > 0 ? ", for at least " : ", for ") +
+    text += (money.unpriced_agents > 0 ? ", at a cost of at least " : ", at a cost of ") +
             money_text(money.monthly, money.currency) + " a month";
   }
   return with_capital(text) + "." + replay_error_suffix(summary.replay) +
@@ -64,7 +64,9 @@ std::vector<std::string> scenario_assumptions(const Summary& summary) {
       counted(summary.agents, "agent") + " and the seed " + std::to_string(summary.seed) +
       ". Other seeds can give other figures."};
   if (summary.money.priced)
-    lines.emplace_back("Each agent is paid for all the time, used or not. A month has 730 hours.");
+    lines.emplace_back(
+        "Each agent is billed for the whole time, whether or not it is used. A month has 730 "
+        "hours.");
   if (summary.money.unpriced_agents > 0) lines.push_back(unpriced_note(summary.money));
   return lines;
 }
@@ -79,7 +81,7 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
     lines.emplace_back(
         "Each job has the duration and outcome given in its source, whichever agents it runs on.");
   if (summary.jobs.too_large > 0) {
-    lines.push_back("The waits of jobs leave out " + counted(summary.jobs.too_large, "job") +
+    lines.push_back("Job wait times exclude " + counted(summary.jobs.too_large, "job") +
                     " for which the cluster is too small.");
   } else if (summary.tasks.pending + summary.tasks.withdrawn > 0) {
     lines.emplace_back(
@@ -90,14 +92,15 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
     lines.push_back(replay_sentence(summary.replay));
   } else if (const RecordedFigures& recorded = summary.recorded; recorded.jobs > 0) {
     lines.push_back("In the trace, " + counted(recorded.jobs, "job") + " waited " +
-                    to_text(recorded.waiting.mean) + " on average, and here " +
+                    to_text(recorded.waiting.mean) + " on average; in the simulation they waited " +
                     to_text(recorded.simulated_waiting.mean) +
-                    ". With a real trace and its cluster, the difference is the error of the "
-                    "model. The traces in scenarios/traces are synthetic.");
+                    ". With a real trace and its cluster, the difference is the model's error. The "
+                    "traces in scenarios/traces are synthetic.");
   }
   if (const CriticalPath& path = summary.critical_path; path.jobs > 0) {
-    lines.push_back("Unless a job is withdrawn or killed, no cluster runs the jobs in less than " +
-                    to_text(path.length) + ", the critical path of " + chain_text(path) + ".");
+    lines.push_back(
+        "Unless a job is withdrawn or killed, no cluster can finish the jobs in less than " +
+        to_text(path.length) + ", the critical path of " + chain_text(path) + ".");
   }
   return lines;
 }

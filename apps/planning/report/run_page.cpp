@@ -21,7 +21,7 @@ std::string part_of_all(std::uint64_t part, std::uint64_t all) {
 }
 
 std::string points_note(const Timeline& timeline) {
-  return "Each line has " + with_separators(timeline.points()) + " points, each the mean of " +
+  return "Each line has " + with_separators(timeline.points()) + " points, each averaged over " +
          to_text(timeline.interval()) +
          "; --report-points sets their number. Where several points share a pixel, a band shows "
          "the lowest and the highest.";
@@ -30,7 +30,7 @@ std::string points_note(const Timeline& timeline) {
 std::string lines_note(const Shares& shares, const std::string& members) {
   if (shares.members() <= Shares::kLinesMax) return "";
   return "There are " + with_separators(shares.members()) + " " + members +
-         ". A line that stands for several is their sum.";
+         ". A line that represents several of them shows their sum.";
 }
 
 std::string sample_note(const WaitSample& sample, const std::string& noun = "tasks") {
@@ -43,7 +43,8 @@ std::string heat_map_note(const HeatMap& map) {
   const std::string agents = map.agents_per_row() == 1
                                  ? "one agent"
                                  : with_separators(map.agents_per_row()) + " neighbouring agents";
-  return "A cell is the mean of " + agents + " over " + to_text(map.timeline().interval()) + ".";
+  return "Each cell shows the mean of " + agents + " over " + to_text(map.timeline().interval()) +
+         ".";
 }
 
 std::string gantt_note(const GanttSample& sample) {

@@ -149,7 +149,7 @@ std::vector<FigurePage::Headline> summary_headlines(const Summary& summary) {
     headlines.push_back(spread_headline("Recorded mean wait", summary.recorded.waiting));
     headlines.push_back(spread_headline("Simulated mean wait", summary.recorded.simulated_waiting));
   } else if (summary.jobs.waiting.count > 0) {
-    headlines.push_back(spread_headline("Mean wait of jobs", summary.jobs.waiting));
+    headlines.push_back(spread_headline("Mean job wait", summary.jobs.waiting));
   } else if (summary.waiting.count > 0) {
     headlines.push_back(spread_headline("Mean wait", summary.waiting));
   }
@@ -181,7 +181,7 @@ std::vector<FigurePage::Table> summary_tables(const Summary& summary) {
     tables.push_back(table_for_page(one.title, std::move(one.rows)));
   if (summary.money.priced)
     tables.push_back(
-        table_for_page("Money by role", money_rows(summary.money, kFrameworkRowsMax - 2)));
+        table_for_page("Cost by role", money_rows(summary.money, kFrameworkRowsMax - 2)));
   FigureRows figures;
   visit_summary(summary, figures);
   for (const auto& [path, value] : money_measures(summary.money)) figures.measure(path, value, "");
@@ -203,7 +203,7 @@ void put_jobs_first(const Summary& summary, bool only, FigurePage& page) {
                                                      (others.empty() ? "" : ", " + others)});
   if (jobs.slowdown.count > 0) {
     page.headlines.push_back({"Mean slowdown", slowdown_cell(jobs.slowdown.mean),
-                              "wait and running time, divided by running time"});
+                              "wait time plus running time, divided by running time"});
   }
   page.tables.insert(page.tables.begin(), job_figures_table(summary));
 }

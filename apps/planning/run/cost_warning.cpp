@@ -41,9 +41,10 @@ bool has_cost(const Scenario& scenario, std::string_view type) {
 
 std::string saturation_warning(const MasterLoad& load) {
   if (load.bypassed_wait_max >= kSaturationMin) {
-    return "the master would be saturated: the messages of jobs would wait up to " +
+    return "the master would be saturated: job messages would wait up to " +
            to_text(load.bypassed_wait_max) +
-           " for it, but with detail: placement they do not; set detail=full to see the effect";
+           " for it, but `detail: placement` does not simulate this wait; set detail=full to see "
+           "the effect";
   }
   if (load.wait_max < kSaturationMin) return {};
   MasterWork work;
@@ -69,9 +70,8 @@ std::string session_limit_warning(const Scenario& scenario, const MasterLoad& lo
   if (wait.ns <= Int128{cheapest.ns} * (costs.inbox_per_session_max - 1)) return {};
   return "a session may have reached costs.inbox_per_session_max: messages waited up to " +
          to_text(wait) +
-         " for the master, but with detail: placement no session breaks; set detail=full to see "
-         "the "
-         "effect";
+         " for the master, but `detail: placement` does not simulate broken sessions; set "
+         "detail=full to see the effect";
 }
 
 std::string estimate_warning(const Scenario& scenario, const Summary& summary) {
@@ -88,7 +88,7 @@ std::string estimate_warning(const Scenario& scenario, const Summary& summary) {
   }
   if (work.all < kSaturationMin.ns || work.all * 2 < summary.simulated.ns) return {};
   return "a real master would need about " + work.part_of(summary.simulated) +
-         " of the time for these messages, mostly for " + work.worst +
+         " of its time to handle these messages, mostly for " + work.worst +
          ", but the scenario gives them no costs; set costs.profile=default to see the effect";
 }
 

@@ -115,7 +115,7 @@ std::string caveat_on_effect(const std::string& figure, const ReplayError& repla
   if (!hides_effect(replay, effect)) return "";
   if (figure == "job_waiting.mean") return hidden_effect_sentence(replay, effect);
   return "No recommendation: the replay differs from the recorded " + figure_phrase(figure) +
-         " by " + to_text(replay.error) + ", and the effect on it is only " +
+         " by " + to_text(replay.error) + ", while the effect on that figure is only " +
          to_text(Duration{std::abs(effect.ns)}) + ".";
 }
 

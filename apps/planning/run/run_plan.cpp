@@ -69,8 +69,8 @@ std::vector<std::string> framework_names(const Scenario& scenario) {
 std::string why_unmeasured(const Goal& goal, const Scenario& scenario) {
   if (is_external(goal)) {
     return "'" + goal.path +
-           "' is a figure of an external framework, and none runs here; use `meseta check SCENARIO "
-           "-- COMMAND`";
+           "' is a figure of an external framework, but this run has no external framework; use "
+           "`meseta check SCENARIO -- COMMAND`";
   }
   if (scenario.duration && goal.from >= *scenario.duration) return kEndsBeforeFrom;
   if (!goal.framework.empty() && !is_about_outages(goal) &&
@@ -80,7 +80,7 @@ std::string why_unmeasured(const Goal& goal, const Scenario& scenario) {
   }
   if (!goal.path.starts_with("money.")) return "";
   const Money money = money_before_run(scenario);
-  if (!money.priced) return "no agent has a price; add 'price' to the classes of the cluster";
+  if (!money.priced) return "no agent has a price; add 'price' to the cluster's agent classes";
   for (const NamedMeasure& known : money_measures(money)) {
     if (known.path == goal.path) return "";
   }

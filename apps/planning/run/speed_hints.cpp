@@ -75,8 +75,8 @@ std::vector<std::string> speed_hints(const Scenario& scenario, RunWork work) {
   const bool mostly_offers = work.offers / kOffersPerTaskCost > work.tasks;
   if (mostly_offers && all_can_ask_on_demand(scenario)) {
     hints.push_back(
-        "hint: this scenario can run faster with --set 'frameworks.*.offers=on_demand'. That "
-        "changes the waits, as the master then chooses the agents" +
+        "hint: this scenario can run faster with --set 'frameworks.*.offers=on_demand'. This "
+        "changes the wait times, because the master then chooses the agents" +
         std::string(scenario.policy.preemption.enabled ? ", and can preempt for all frameworks"
                                                        : ""));
   }
@@ -87,8 +87,8 @@ std::vector<std::string> speed_hints(const Scenario& scenario, RunWork work) {
   if (helps && scenario.detail == Scenario::Detail::Full && !needs_full_detail(scenario) &&
       !limits_sessions(scenario.costs)) {
     hints.emplace_back(
-        "hint: this scenario can run faster with --set detail=placement. That leaves out messages; "
-        "waits and utilization stay nearly the same");
+        "hint: this scenario can run faster with --set detail=placement. This skips the simulation "
+        "of messages; wait times and utilization stay nearly the same");
   }
   return hints;
 }

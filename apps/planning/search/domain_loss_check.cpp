@@ -145,8 +145,8 @@ std::vector<ExposedTask> DomainLossCheck::exempt_unplaceable(Arrangement& cluste
       if (found->second) {
         exposed.push_back({task, domains[domain].name,
                            cluster.rules_of(task).volumes.empty()
-                               ? "no agent elsewhere suits it"
-                               : "no agent elsewhere suits it and its volume"});
+                               ? "no agent elsewhere is suitable for it"
+                               : "no agent elsewhere is suitable for both it and its volume"});
       } else {
         tasks.push_back(task);
       }
@@ -159,7 +159,7 @@ std::vector<ExposedTask> DomainLossCheck::exempt_unplaceable(Arrangement& cluste
       if (added) {
         const bool only_capacity = lacks_only_capacity(cluster, reach, why->first);
         if (only_capacity && rules_only) continue;
-        why->second = only_capacity ? "too little room" : "placement rules";
+        why->second = only_capacity ? "too little free capacity" : "placement rules";
         if (++explained <= kExplainedShapesMax) why->second = unplaced_reason(cluster, task);
       }
       if (!why->second.empty()) exposed.push_back({task, domains[domain].name, why->second});

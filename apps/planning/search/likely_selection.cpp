@@ -224,7 +224,7 @@ class LikelySearch {
   }
 
   [[nodiscard]] std::string reason_of(const StrandedTask& one) const {
-    return "kube-scheduler can leave " + task_label(state_, one.task) + " without a place" +
+    return "kube-scheduler may fail to place " + task_label(state_, one.task) +
            (one.lost == kNowhere ? "" : " " + survival_.after_loss_text(one.lost));
   }
 

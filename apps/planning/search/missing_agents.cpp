@@ -54,7 +54,8 @@ MissingAgents missing_agents(const ClusterState& state,
   missing.sentence =
       "Add " + list + (priced ? ", for " + monthly_text(price, scenario.currency) : "") + ". ";
   if (found.price == found.bound) {
-    missing.sentence += priced ? "Nothing cheaper is enough." : "Fewer are not enough.";
+    missing.sentence +=
+        priced ? "No cheaper option is sufficient." : "Fewer agents are not enough.";
   } else if (seeds && missing.bound == 0) {
     missing.sentence.pop_back();
   } else {

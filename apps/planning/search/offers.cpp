@@ -104,14 +104,14 @@ Result<std::vector<Offers::Site>> sites_with_free_places(const Scenario& scenari
     }
     if (meant.size() > 1) {
       return refuse("free_places: '" + given.domain + "' can mean " + *meant.begin() + " or " +
-                    *meant.rbegin() + "; expected the whole domain");
+                    *meant.rbegin() + "; expected the full domain name");
     }
     if (!meant.empty()) site = {*meant.begin(), given.count};
     if (site.is_new && looks_mistyped(site.name, places)) {
       const std::set<std::string> known(places.begin(), places.end());
       return refuse("free_places: no agent is in '" + site.name + "'" +
                     known_names(site.name, {known.upper_bound(""), known.end()}, "") +
-                    ", or the whole name of a new domain");
+                    ", or the full name of a new domain");
     }
     for (const Offers::Site& other : sites) {
       if (!in_domain(site.name, other.name) && !in_domain(other.name, site.name)) continue;
@@ -205,8 +205,7 @@ Result<Offers> Offers::read(Scenario& scenario, const Options& options) {
       offers.columns, [](const AgentClass& agents) { return agents.purchase_price.has_value(); });
   if (!offers.has_purchase_prices && !has_priced_class(scenario)) {
     return refuse(
-        "no class of agents has a price or a purchase_price; expected one, as in --set "
-        "cluster." +
+        "no agent class has a price or a purchase_price; set one, for example with --set cluster." +
         scenario.cluster.front().name + ".price=0.384/h");
   }
   if (offers.has_purchase_prices) offers.months = options.months;

@@ -164,7 +164,7 @@ class Buyer {
     for (std::uint32_t task = 0; task < state_.tasks.size(); ++task) {
       const ClusterState::Task& one = state_.tasks[task];
       if (one.agent == kNowhere && is_pinned(task)) {
-        found_.failure = "no class of agents suits " + one.name + ", or is large enough";
+        found_.failure = "no agent class is both suitable and large enough for " + one.name;
         found_.bound = kBeyondAllPrices;
         return;
       }
@@ -201,7 +201,7 @@ class Buyer {
 
   void quick_test(PackingAttempt& attempt) {
     if (!add_chosen(attempt.chosen()))
-      return attempt.fail("a quota or a rule stops a task that must run on every agent");
+      return attempt.fail("a quota or a placement rule blocks a task that must run on every agent");
     Moves moves = attempt.pack(tasks_);
     if (attempt.handle_unplaced(unplaced_tasks(moves))) attempt.try_losses();
     if (attempt.is_ok()) found_.moves = std::move(moves.all);
@@ -347,7 +347,7 @@ void Purchase::list_agents(const Arrangement& cluster, const Selection& chosen,
 
 std::string Purchase::too_small_text(const Scenario& scenario) const {
   std::string names = scenario.cluster[*too_small.begin()].name;
-  if (too_small.size() > 1) names += " and of " + counted(too_small.size() - 1, "other");
+  if (too_small.size() > 1) names += " (and " + std::to_string(too_small.size() - 1) + " more)";
   return "Agents of the class " + names +
          " are not an option, as they are too small for the tasks that run on every agent.";
 }

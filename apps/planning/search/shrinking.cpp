@@ -31,7 +31,7 @@ std::vector<std::uint32_t> tasks_to_move(const Arrangement& cluster, std::uint32
 // must have exactly one budget.
 std::string forbidden_eviction(const Arrangement& cluster, std::uint32_t task) {
   const PlanBudget& budget = cluster.budgets()[cluster.budgets_of(task).front()];
-  return (budget.is_at_least ? "at_least of " : "the budget ") + budget.name +
+  return (budget.is_at_least ? "the at_least setting of " : "the budget ") + budget.name +
          " forbids the eviction of " + task_label(cluster.state(), task);
 }
 
@@ -48,28 +48,29 @@ std::optional<Shrinking::KeptAgent> reason_to_keep(const Arrangement& cluster,
   if (const std::string mark =
           autoscaler_mark(state.scenario.cluster[state.agents[agent].of_class]);
       !mark.empty())
-    return Stay{agent, "marked", "it has the mark " + mark};
+    return Stay{agent, "marked", "it is marked with " + mark};
   if (const auto held = held_by_at_least(cluster, {&agent, 1}); !held.empty())
     return Stay{agent, "budget", forbidden_eviction(cluster, held.front())};
   for (const std::uint32_t task : tasks_to_move(cluster, agent)) {
     const std::string name = task_label(state, task);
     const placement::Rules& rules = cluster.rules_of(task);
     if (!rules.replaced) {
-      std::string text = "nothing would start " + name + " again";
+      std::string text = "nothing would restart " + name;
       if (!rules.why_not_replaced.empty()) text += ": " + rules.why_not_replaced;
       return Stay{agent, "not-replaced", std::move(text)};
     }
     if (!rules.keeps_agent.empty())
-      return Stay{agent, "marked", name + " has the mark " + rules.keeps_agent};
+      return Stay{agent, "marked", name + " is marked with " + rules.keeps_agent};
     const auto budgets = cluster.budgets_of(task);
     if (budgets.size() > 1)
-      return Stay{agent, "budget", name + " has several budgets, which forbids its eviction"};
+      return Stay{agent, "budget",
+                  name + " is covered by several budgets, so it cannot be evicted"};
     if (!budgets.empty() && cluster.budget_left(budgets[0]) <= 0) {
       return Stay{agent, "budget", forbidden_eviction(cluster, task)};
     }
     if (std::ranges::all_of(reach.agents_of(cluster.shape_of(task)),
                             [&](std::uint32_t other) { return other == agent; })) {
-      return Stay{agent, "pinned", "no other agent suits " + name};
+      return Stay{agent, "pinned", "no other agent is suitable for " + name};
     }
   }
   return std::nullopt;
@@ -213,7 +214,7 @@ Candidates::Options shrink_choice(const Arrangement& cluster, const EligibleAgen
   Candidates::Options choice{.fixed = Selection(state.agents.size())};
   for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
     auto stay = reason_to_keep(cluster, reach, agent);
-    if (kept[agent]) stay = Shrinking::KeptAgent{agent, "kept", "--keep names it"};
+    if (kept[agent]) stay = Shrinking::KeptAgent{agent, "kept", "it is listed in --keep"};
     choice.fixed[agent] = stay.has_value();
     stay ? plan.kept_agents.push_back(*std::move(stay)) : choice.optional.push_back(agent);
   }
@@ -253,7 +254,8 @@ void search_steps(Arrangement& cluster, const EligibleAgents& reach,
   for (const std::uint32_t agent : choice.optional) {
     if (!(*search.best())[agent]) continue;
     if (const Supply* const lack = reasons[agent].short_supply) {
-      plan.kept_agents.push_back({agent, "room", "the others do not have enough " + lack->what});
+      plan.kept_agents.push_back(
+          {agent, "room", "the other agents do not have enough " + lack->what});
     } else if (!reasons[agent].failure.empty()) {
       plan.kept_agents.push_back({agent, "no-place", reasons[agent].failure});
     } else {
@@ -307,7 +309,7 @@ void keep_agents_for_scheduler(Arrangement& cluster, const EligibleAgents& reach
   // plan that keeps more agents, so qualify their texts.
   for (Shrinking::KeptAgent& stay : plan.kept_agents) {
     if (!found.reasons.empty() && (stay.reason == "room" || stay.reason == "no-place"))
-      stay.text.insert(0, "after all removals of the best packing, ");
+      stay.text.insert(0, "once all nodes that the best packing frees are removed, ");
   }
   for (auto& [agent, reason] : found.reasons) {
     plan.gap += price_of(agent);

@@ -112,7 +112,7 @@ class SupplyFinder {
           [&](std::uint32_t agent) { return free_[agent].get(name).milli; });
     });
     add(
-        agents, "room" + whom, [](std::uint32_t) { return 1; },
+        agents, "capacity" + whom, [](std::uint32_t) { return 1; },
         [&](std::uint32_t agent) { return slots(agent); });
   }
 
@@ -130,7 +130,7 @@ class SupplyFinder {
     }
     for (const std::uint32_t shape : largest_indices(filled, kSupplyShapesMax)) {
       add(
-          reach_.groups[reach_.group_of[shape]].has, "room" + example_text(shape),
+          reach_.groups[reach_.group_of[shape]].has, "capacity" + example_text(shape),
           [&](std::uint32_t other) { return needs_[other].contains(needs_[shape]) ? 1 : 0; },
           [&](std::uint32_t agent) {
             return std::min(slots(agent), copies_within(needs_[shape], free_[agent]));
@@ -167,7 +167,7 @@ class SupplyFinder {
       };
       add(
           reach_.groups[reach_.group_of[shape]].has,
-          "room" + example_text(shape) + ", one on each agent",
+          "capacity" + example_text(shape) + ", one on each agent",
           [&](std::uint32_t other) { return other == shape ? 1 : 0; }, capacity);
     }
   }

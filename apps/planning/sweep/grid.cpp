@@ -79,7 +79,7 @@ Result<Axis> parse_axis(const std::string& text) {
     }
   }
   if (std::set(axis.values.begin(), axis.values.end()).size() < axis.values.size()) {
-    return invalid_value("--vary", text, "each value once");
+    return invalid_value("--vary", text, "a list without duplicate values");
   }
   axis.labels = axis.values;
   return axis;
@@ -102,7 +102,8 @@ std::vector<double> positions_on(const Axis& axis) {
 Result<void> Grid::add(Axis axis) {
   if (std::any_of(axes_.begin(), axes_.end(),
                   [&](const Axis& one) { return one.path == axis.path; })) {
-    return invalid_value("--vary", axis.path, "each path once, with all its values");
+    return invalid_value("--vary", axis.path,
+                         "each path only once, with all its values in one list");
   }
   if (cells_ * axis.values.size() > kCellsMax) {
     return refuse("--vary: there are " + with_separators(cells_ * axis.values.size()) +

@@ -233,7 +233,7 @@ std::string missed_goals_headline(const SweepFindings& findings, bool in_words) 
   const bool has_faults = closest.cells.size() > 1;
   if (good_seeds(worst(closest)) == 0) {
     return has_faults ? "No setting meets the goals with every fault."
-                      : "No setting meets the goals, in any seed.";
+                      : "No setting meets the goals with any seed.";
   }
   return "No setting meets the goals reliably; with " +
          setting_of(findings.plan(), closest.labels, in_words) + " they are met " +
@@ -325,9 +325,9 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
   const std::size_t before = good.size();
   keep_most_complete(findings, good);
   if (good.size() == 1)
-    return {text + setting_of(plan, good[0].labels, in_words) + " has room for the most jobs.",
+    return {text + setting_of(plan, good[0].labels, in_words) + " fits the most jobs.",
             good[0].cells};
-  if (good.size() < before) text += "among those with room for the most jobs, ";
+  if (good.size() < before) text += "among those that fit the most jobs, ";
   for (const std::size_t column : findings.shown()) {
     const auto ranking = ranking_of(findings, candidates_in(findings, column), column);
     const std::string& name = plan.columns[column].name;
@@ -349,7 +349,7 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
     return {text + ".", has_faults ? with_all_faults(grid, best.front()) : best};
   }
   return {text + setting_of(plan, good[0].labels, in_words) +
-          " is the first, and the figures favour none."};
+          " is listed first, but the figures do not favour any setting."};
 }
 
 bool ranking_needs_seeds(const SweepFindings& findings) {
@@ -366,15 +366,15 @@ std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
   const std::vector<CellGroup> rivals = candidates_in(findings, column);
   if (rivals.size() < 2 || !sweep_caveat(findings).empty()) return "";
   if (!figure_caveat(findings, plan.columns[column].name).empty())
-    return name + " differs by less than the error of the replay.";
+    return name + " differs by less than the replay error.";
   const std::size_t choices = choices_in(plan.grid).size();
   std::string text = name;
   if (rivals.front().cells.size() > 1) {
     text = "Over all values of " + plan.grid.axes()[plan.grid.main_axis()].path + ", " + name;
   } else if (rivals.size() < good_choices(findings).size()) {
-    text = "Where the most jobs have room, " + name;
+    text = "Among the settings that fit the most jobs, " + name;
   } else if (rivals.size() < choices) {
-    text = "Where the goals are met, " + name;
+    text = "Among the settings that meet the goals, " + name;
   }
   if (choices < plan.cells.size()) text += " with the worst fault";
   const auto ranking = ranking_of(findings, rivals, column);
@@ -383,7 +383,8 @@ std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
   text += (more_is_better(plan.columns[column].name) ? " is highest with " : " is lowest with ") +
           candidate_name(ranking->best);
   if (plan.seeds.count() == 1) return text + ".";
-  if (close.empty()) return text + (findings.has_intervals() ? ", clearly." : ".");
+  if (close.empty())
+    return text + (findings.has_intervals() ? ", and the difference is clear." : ".");
   if (close.size() == ranking->other_count) return text + ", but no difference is clear.";
   if (close.size() > kNamedMax) {
     return text + ". " + with_separators(close.size()) + " others are not clearly different.";

@@ -73,11 +73,11 @@ void note_troubles(const SweepFindings& findings, std::vector<std::string>& note
         plan.cells[plan.cell_of(run)].again + " --seed " + std::to_string(plan.seed_of(run));
     const std::string& failure = row.violations.empty() ? row.error : row.violations.front();
     if (!failure.empty() && ++failed <= kNamedInNotesMax)
-      notes.push_back(("Failed: " + failure + ". Repeat it: ") += again);
+      notes.push_back(("Failed: " + failure + ". To reproduce: ") += again);
     if (!row.warnings.empty() && ++warned == 1)
-      notes.push_back("Warning: " + row.warnings.front() + ". Repeat it: " + again);
+      notes.push_back("Warning: " + row.warnings.front() + ". To reproduce: " + again);
   }
-  if (failed > kNamedInNotesMax) notes.push_back(with_separators(failed) + " runs have failed.");
+  if (failed > kNamedInNotesMax) notes.push_back(with_separators(failed) + " runs failed.");
   if (warned > 1) notes.push_back(with_separators(warned) + " runs have warnings.");
 }
 
@@ -152,7 +152,7 @@ std::vector<LossSummary> sweep_losses(const SweepPlan& plan) {
 std::vector<std::string> sweep_assumptions(const SweepPlan& plan) {
   std::vector<std::string> lines{
       plan.seeds.count() == 1
-          ? "One seed does not show how certain the figures are."
+          ? "A single seed does not show how reliable the figures are."
           : "Figures are means over the seeds, with 95 % confidence intervals."};
   if (plan.cells.size() > 1 && plan.seeds.count() > 1 && !plan.cells.front().goals.empty()) {
     lines.push_back("A setting meets the goals if at least " + std::to_string(kGoodSeedsPercent) +
@@ -180,13 +180,15 @@ std::vector<std::string> sweep_assumptions(const SweepFindings& findings) {
     lines.front() = kNoConfidenceText;
     if (plan.stopped_early)
       lines.front() +=
-          " The first two seeds hardly differ, so no more were run; --seeds 1..10 runs them.";
+          " The first two seeds gave nearly the same results, so no more were run; use --seeds "
+          "1..10 to run more.";
     return lines;
   }
   for (std::size_t cell = 0; cell < plan.cells.size() && plan.seeds.count() > 1; ++cell) {
     if (findings.has_intervals(cell)) continue;
     lines.front() +=
-        " Settings whose seeds replay the same jobs and hardly differ have no interval.";
+        " A setting has no interval if its seeds replay the same jobs and give nearly the same "
+        "results.";
     break;
   }
   return lines;

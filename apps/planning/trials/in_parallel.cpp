@@ -108,7 +108,7 @@ Pieces::Done Pieces::reap(std::size_t index) {
     const bool killed = WTERMSIG(status) == SIGKILL;
     return {ended.piece, refuse(std::string("a run was terminated by a signal: ") +
                                 ::strsignal(WTERMSIG(status)) +
-                                (killed ? "; if memory was short, lower --jobs" : ""))};
+                                (killed ? "; if memory ran out, lower --jobs" : ""))};
   }
   if (WEXITSTATUS(status) == 0) return {ended.piece, std::move(ended.bytes)};
   if (WEXITSTATUS(status) == kPieceRefused) return {ended.piece, refuse(ended.bytes)};

@@ -14,8 +14,8 @@
 namespace meseta::planning {
 
 inline constexpr std::string_view kNoConfidenceText =
-    "No confidence is claimed, because each seed replays the same jobs at the same times. To vary "
-    "them, add --set traces.use=shuffled.";
+    "No confidence level is given, because each seed replays the same jobs at the same times. To "
+    "vary them, add --set traces.use=shuffled.";
 
 // Returns true if some framework replays a trace that is not scaled, shuffled or used as a model.
 [[nodiscard]] bool replays_same_jobs(const Scenario& scenario);

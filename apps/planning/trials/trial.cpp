@@ -35,7 +35,8 @@ Result<RunPlan> plan_trial(const std::string& path, const std::vector<std::strin
       plan.scenario.goals.push_back({.expr = goal.expr});
       plan.goals.push_back(std::move(goal));
     } else if (warnings != nullptr) {
-      warnings->push_back("left out the goal '" + goal.expr + "', which depends on the machine");
+      warnings->push_back("left out the goal '" + goal.expr +
+                          "', which depends on the machine that runs the simulation");
     }
   }
   plan.again = command_without_seed(plan, overrides);

@@ -60,12 +60,12 @@ TEST(ClusterImage, JoinsThePagesOfAMaster) {
 TEST(ClusterImage, NamesWhatIsHiddenAndKeepsItsRoom) {
   const ClusterImage image = unwrap(image_with_roles(kImageRoles));
 
-  EXPECT_THAT(
-      image.gaps,
-      testing::ElementsAre(
-          "1 agent without a connection, or without resources that you may see",
-          "tasks that you may not see; they keep cpus:2 on 1 agent, and are never preempted",
-          "the maintenance schedule: forbidden"));
+  EXPECT_THAT(image.gaps,
+              testing::ElementsAre(
+                  "1 agent without a connection, or whose resources you are not allowed to see",
+                  "tasks that you are not allowed to see; they hold cpus:2 on 1 agent, and are "
+                  "never preempted",
+                  "the maintenance schedule: forbidden"));
   EXPECT_TRUE(image.hides_victims);
   EXPECT_EQ(
       to_string(image.agents.at(0).registration.executors.at(0).executor->resources.scalars()),

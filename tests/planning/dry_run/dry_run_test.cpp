@@ -106,8 +106,8 @@ TEST(DryRun, ListsWhatOnlyALaunchWouldLookUp) {
   spec.task.uris = {"https://ann:sesame@example.com/a"};
   EXPECT_THAT(unchecked("ann"),
               ElementsAre("web: the agent secret key", "web: the device /dev/fuse",
-                          "web: the files of `uris`", "web: the image nginx", "web: the image tail",
-                          "web: the network backend", "web: the user log",
+                          "web: the files listed in `uris`", "web: the image nginx",
+                          "web: the image tail", "web: the network backend", "web: the user log",
                           "web: the user www in its image"));
 }
 

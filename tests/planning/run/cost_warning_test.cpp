@@ -24,7 +24,7 @@ TEST(CostWarning, ComesIfAMasterCouldNotHandleWhatCostsNothing) {
   EXPECT_EQ(cost_warning(scenario, summary, {}), "");
   summary.messages[0].count = 10'000'000;
   EXPECT_THAT(cost_warning(scenario, summary, {}),
-              HasSubstr("50 % of the time for these messages, mostly for ack"));
+              HasSubstr("50 % of its time to handle these messages, mostly for ack"));
   scenario.costs.handle = {{"ack", microseconds(1)}};
   EXPECT_EQ(cost_warning(scenario, summary, {}), "");
 }

@@ -207,7 +207,7 @@ TEST_F(RulesInRuns, TwoServicesWithOneSetForEveryAgentAreTold) {
       "frameworks=[{name: d, count: 2, rules: each, service: {instances: 9, task: {resources: "
       "'cpus:1'}}}]"};
   EXPECT_TRUE(read("j,1,1,0,1,,0,,1\n"));
-  EXPECT_THAT(warnings_, Contains(HasSubstr("several services have the rules 'each'")));
+  EXPECT_THAT(warnings_, Contains(HasSubstr("several services use the rule set 'each'")));
 }
 
 TEST_F(RulesInRuns, TasksOfEveryAgentComeAndGoWithAgents) {
@@ -223,7 +223,7 @@ TEST_F(RulesInRuns, AHistoryKeepsTheRules) {
 
 TEST_F(RulesInRuns, MistypedNamesAreTold) {
   EXPECT_THAT(read("j,1,1,0,1,,0,appart,1\n").error().message,
-              HasSubstr("no set of rules has the name 'appart'"));
+              HasSubstr("there is no rule set 'appart'"));
   settings_ = {"rules.alone.anti_affinity=[{per: rak}]"};
   EXPECT_TRUE(read("j,1,1,0,1,,0,,1\n"));
   EXPECT_THAT(warnings_, Contains(HasSubstr("no agent has the property 'rak'")));

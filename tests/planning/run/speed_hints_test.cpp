@@ -18,7 +18,7 @@ using ::testing::IsEmpty;
 constexpr RunWork kFewOffers{.tasks = 1'000'000, .offers = 29'000'000};
 constexpr RunWork kManyOffers{.tasks = 1'000'000, .offers = 31'000'000};
 
-auto on_demand() { return HasSubstr("offers=on_demand'. That changes the waits"); }
+auto on_demand() { return HasSubstr("offers=on_demand'. This changes the wait times"); }
 auto placement() { return HasSubstr("--set detail=placement"); }
 
 Scenario shipped(const std::string& name, const std::vector<std::string>& overrides = {}) {

@@ -20,7 +20,7 @@ TEST(SweepAxis, IsRefusedWithWhatWasExpected) {
                                        {"seed=1,2", "--seeds"},
                                        {"a=1,,2", "a list without empty values"},
                                        {"a=3..1", "an ascending range"},
-                                       {"a=1,1..2", "each value once"},
+                                       {"a=1,1..2", "a list without duplicate values"},
                                        {"a=0..10000", "at most 10,000 values"}}) {
     const auto axis = parse_axis(text);
     ASSERT_FALSE(axis) << text;
