@@ -50,7 +50,7 @@ std::string end_of_output(const std::string& output) {
                    "\n");
     if (last.size() > kShownOutputLinesMax) last.pop_front();
   }
-  return last.empty() ? "" : "  the end of its output:\n" + boost::join(last, "");
+  return last.empty() ? "" : "  last lines of its output:\n" + boost::join(last, "");
 }
 
 std::string finding_lines(std::uint64_t seed, const Finding& finding) {

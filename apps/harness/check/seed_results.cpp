@@ -70,7 +70,7 @@ class SeedRunner {
   [[nodiscard]] std::string no_fault_reason() const {
     if (plan_.allowed.external.empty() && plan_.allowed.cluster.empty()) return "";
     return "no fault struck in " + counted(results_.totals.seeds, "seed") +
-           ": faults wait for calls and updates, and too few of those occurred within the "
+           ": faults are triggered by calls and updates, and too few of those occurred within the "
            "scenario's duration. Run more --seeds, give the framework more work, or raise "
            "`duration` or lower --speed. For a check without faults, use --faults none";
   }
@@ -96,8 +96,8 @@ class SeedRunner {
     if (next_seed_ > options_.last_seed || (late && next_seed_ > options_.first_seed))
       return std::nullopt;
     if (results_.failed.size() + results_.unjudged.size() >= kReportedSeedsMax) {
-      results_.incomplete =
-          "no seed was started after " + with_separators(kReportedSeedsMax) + " had not passed";
+      results_.incomplete = "no more seeds were started, because " +
+                            with_separators(kReportedSeedsMax) + " had failed or had no verdict";
       return std::nullopt;
     }
     FrameworkTrial trial{.seed = next_seed_++, .scenario = plan_.scenario()};

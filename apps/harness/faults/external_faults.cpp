@@ -112,7 +112,7 @@ class ExternalFaults::Parts {
 
   void drop(Entry& entry) {
     entry.stage = Stage::Dropped;
-    framework_observer_.on_fault("a fault is left out: " + last_injection_.error().message, {});
+    framework_observer_.on_fault("a fault is skipped: " + last_injection_.error().message, {});
   }
 
   void replace_leader(Entry& entry) {

@@ -183,7 +183,7 @@ bool FaultyConnections::refuse_launch(Session& session, const Accept& call) {
                        .state = TaskState::Error,
                        .latest_state = TaskState::Error,
                        .reason = StatusReason::TaskUnauthorized,
-                       .message = Text("The fault refuse_launch has made the authorizer fail")}}));
+                       .message = Text("The refuse_launch fault made the authorizer fail")}}));
   });
   return true;
 }

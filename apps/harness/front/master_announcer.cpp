@@ -22,7 +22,7 @@ Result<std::unique_ptr<MasterAnnouncer>> MasterAnnouncer::start(const StoreUrl& 
     TRY(registry);
     if (!others->empty() || registry->version)
       return refuse(
-          "the path belongs to another cluster; expected an unused one. The nodes of a killed "
+          "the path belongs to another cluster; expected an unused path. Nodes left by a killed "
           "`meseta serve` expire after 10 s");
     return announcer->reconcile_nodes(masters);
   }();

@@ -30,7 +30,7 @@ Result<ProgramStarter::Command> executor_command(RunTask run, const std::string&
                                                  Duration recovery_timeout) {
   auto command = api::command_of(*run.task);
   if (!api::container_of(*run.task).image.empty() || !command || !command->secrets.empty())
-    return refuse("a simulated agent runs no executor that has an image or secrets");
+    return refuse("a simulated agent cannot run an executor that has an image or secrets");
   TaskInfo process = *run.task;
   // Use the default grace period, because the executor runs in real time.
   process.kill_grace = AgentOptions().executor_shutdown_grace;
@@ -272,8 +272,8 @@ void RealExecutors::refuse_v0(std::uint32_t agent, std::string_view name, std::s
   });
   if (relay == nullptr) return;
   relay->end({.how = ContainerEnd::How::Unlaunchable,
-              .message = "the executor speaks the v0 protocol, which a simulated agent does not; "
-                         "leave out real_executors"});
+              .message = "the executor uses the v0 protocol, which simulated agents do not "
+                         "support; remove real_executors"});
 }
 
 void RealExecutors::poll_exits() {

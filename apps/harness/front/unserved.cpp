@@ -27,17 +27,17 @@ std::optional<HttpResponse> unserved(std::string_view path, const HttpRequest& r
     return lacks("its tasks have no files and no output");
   }
   if (is_for_an_agent(path, request)) {
-    return lacks("its agents have their own addresses, and no API");
+    return lacks("its agents are reached at their own addresses and do not serve the agent API");
   }
   if (path == "/peer" || path == "/api/v1/executor") {
     return lacks("real agents and executors cannot join it");
   }
   if (path == "/services" && request.method == "GET") return json_response(R"({"namespaces": []})");
   if (path == "/services" || path.starts_with("/services/")) {
-    return lacks("its master runs no namespaces; use `meseta up --state-dir`", 400);
+    return lacks("its master does not run namespaces; use `meseta up --state-dir`", 400);
   }
   if (path == "/acls" && request.method == "PUT") {
-    return lacks("its ACLs are those of the scenario", 403);
+    return lacks("its ACLs are set by the scenario", 403);
   }
   return std::nullopt;
 }

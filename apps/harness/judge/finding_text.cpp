@@ -16,8 +16,8 @@ namespace {
 // s. With a shorter --settle, a finding suggests raising it.
 constexpr Duration kDocumentedSettle = seconds(15);
 constexpr const char* kSubscribeAgain =
-    "When the stream ends, or a call fails with 307, 403, 503 or without an answer, wait a second "
-    "and subscribe again with the same id, until that succeeds.";
+    "When the stream ends, or a call gets status 307, 403 or 503 or no response, wait a second and "
+    "subscribe again with the same id. Retry until that succeeds.";
 
 Finding finding_for_rule(const std::string& rule) {
   return {.rule = rule, .docs = "docs/reference/check.md#" + rule};
@@ -50,13 +50,13 @@ std::string how_to_reconcile(const Observations& observations, const Example& ex
   if (asked < framework.resubscribed) {
     return std::string(asked == Time{} ? "It has never called RECONCILE."
                                        : "It has not called RECONCILE since it subscribed again.") +
-           " After each SUBSCRIBED call it with an empty list, then with the tasks that have had "
-           "no answer.";
+           " After each SUBSCRIBED, call RECONCILE with an empty list, then with the tasks for "
+           "which no update has arrived.";
   }
   if (task.view() == TaskRecord::View::BelievedLost ||
       std::max(task.launched, task.reported_at) < observations.started) {
-    return "It reconciles only tasks that it names. After each SUBSCRIBED also call RECONCILE with "
-           "an empty list, and kill or adopt the tasks that you do not expect.";
+    return "It reconciles only tasks that it names. After each SUBSCRIBED, also call RECONCILE "
+           "with an empty list, and kill or adopt the tasks that you do not expect.";
   }
   if (task.asked_at > framework.resubscribed) {
     return "It gave up too early: the master does not answer while it waits for an agent. Ask "
@@ -64,7 +64,8 @@ std::string how_to_reconcile(const Observations& observations, const Example& ex
   }
   if (framework.asked_by_name < framework.resubscribed) {
     return "It reconciles only with an empty list, and the master answers that only for tasks that "
-           "it knows. Then call RECONCILE with the ids of the tasks that have had no answer.";
+           "it knows. Afterwards, call RECONCILE with the ids of the tasks for which no update has "
+           "arrived.";
   }
   return "Its RECONCILE leaves out this task. Record each task before its ACCEPT is sent, and name "
          "all tasks that have not ended, including those that have never had an update.";
@@ -80,8 +81,8 @@ std::string how_to_survive(const Observations& observations, bool repeated) {
            "Its last update was a duplicate. If that caused the failure, expect updates to arrive "
            "twice, even for a task that you have forgotten.";
   return look + kSubscribeAgain +
-         " Expect repeated updates, and updates for tasks that you do not know. To end with a "
-         "failure on purpose, call TEARDOWN first.";
+         " Expect repeated updates, and updates for tasks that you do not know. To exit with an "
+         "error on purpose, call TEARDOWN first.";
 }
 
 // Returns the task whose terminal update was delivered twice just before the command exited, as the
@@ -139,14 +140,15 @@ Finding crashed(const Observations& observations) {
 
 Finding new_id(const Observations& observations, const Example& example) {
   Finding finding = finding_for_example("new-framework-id", observations, example);
-  finding.what = "The framework has subscribed under a new id, and has left task '" + finding.task +
+  finding.what = "The framework subscribed under a new id, and left task '" + finding.task +
                  "' behind under " + example.framework->id + ".";
   finding.repair =
       "Keep the id from SUBSCRIBED, and send it in framework_id and framework_info.id of each "
       "later SUBSCRIBE.";
   if (example.framework->subscribed < observations.started) {
     finding.repair +=
-        " It must outlive the process: store it before the first launch, here in $MESETA_FOLDER.";
+        " The id must outlive the process, so store it before the first launch (in this check, in "
+        "$MESETA_FOLDER).";
   }
   return finding;
 }
@@ -165,7 +167,7 @@ Finding absent(const Observations& observations, const Example& example) {
   std::vector<std::string> story = story_until(observations, cut);
   if (example.task != nullptr) story.push_back(story_end(example.id, *example.task));
   finding.story = std::move(story);
-  finding.what = "The framework has lost its stream, and has not subscribed again " +
+  finding.what = "The framework lost its stream and did not subscribe again " +
                  (framework.v0 ? "in time" : "within " + to_text(observations.settle)) + ".";
   if (observations.error.at > observations.attempted) {
     finding.repair =
@@ -178,14 +180,15 @@ Finding absent(const Observations& observations, const Example& example) {
   } else if (framework.v0 && observations.real_addresses) {
     finding.repair =
         "Its driver must register again with each new leader, even one with the same pid. Most v0 "
-        "drivers notice that only in ZooKeeper: give it {zk}, here and in production.";
+        "drivers detect a new leader only through ZooKeeper, so pass {zk} here and use ZooKeeper "
+        "in production.";
   } else if (framework.v0) {
     finding.repair =
         "Its driver must notice the new leader, which has another pid in /state, and register "
         "there with the same id. If it waits longer on purpose, raise --settle.";
   } else if (framework.connection != 0) {
     finding.repair =
-        "Its stream has gone silent, and it has not replaced it. Subscribe again when nothing has "
+        "Its stream went silent, and it did not open a new one. Subscribe again when nothing has "
         "arrived for five of the heartbeat intervals that SUBSCRIBED announces.";
   } else {
     finding.repair = std::string(kSubscribeAgain) +
@@ -219,7 +222,7 @@ Finding unacknowledged(const Observations& observations, const Example& example)
   } else if (of_task) {
     finding.repair =
         "Call ACKNOWLEDGE for every update that has a uuid, whatever its state, and even if you do "
-        "not know the task. Until then no later update of the task is sent.";
+        "not know the task. Until then, no further updates are sent for that task.";
   } else {
     finding.repair = "Call ACKNOWLEDGE_OPERATION_STATUS for every status that has a uuid.";
   }
@@ -267,11 +270,11 @@ Finding missed_goal(const Observations& observations, const GoalResult& goal) {
     finding.repair =
         example.task->kill_asked
             ? "A KILL can be lost. Repeat it until the task has ended."
-            : "A task that was reported lost has returned. Kill it or its replacement.";
+            : "A task that was reported lost has reappeared. Kill it or its replacement.";
   } else {
     finding.repair =
-        "Replace each task that ends too early, whatever its terminal state, and only once, even "
-        "if its update arrives twice.";
+        "Replace each task that ends too early, whatever its terminal state. Replace it only once, "
+        "even if its update arrives twice.";
     if (std::ranges::any_of(observations.frameworks, suppresses)) {
       finding.repair += " Its offers are suppressed: call REVIVE when there is work.";
     }
@@ -281,7 +284,7 @@ Finding missed_goal(const Observations& observations, const GoalResult& goal) {
           " It may still count a task whose ACCEPT has failed: name your tasks in RECONCILE.";
     }
     if (observations.started > observations.began)
-      finding.repair += " After a restart count the tasks that RECONCILE finds.";
+      finding.repair += " After a restart, count the tasks that RECONCILE finds.";
     if (observations.real_executors && !observations.ended())
       finding.repair += " If its tasks are still working, raise --settle.";
     if (observations.in_review() && !observations.ended()) {
@@ -365,8 +368,8 @@ Finding expires(const Observations& observations, const FrameworkRecord& framewo
                  (framework.failover_timeout == Duration{} ? "." : " for longer.");
   finding.repair =
       "If that is intended, do nothing: such a removal is not a failure. Otherwise set a "
-      "failover_timeout that outlasts a lost connection, and after a removal subscribe without an "
-      "id.";
+      "failover_timeout that outlasts a lost connection, and subscribe without an id if the "
+      "framework has been removed.";
   return finding;
 }
 
@@ -391,9 +394,8 @@ Finding repeated_calls(const Observations& observations, std::string_view calls,
   Finding finding = finding_for_rule("no-backoff");
   finding.warning = true;
   finding.count = burst.calls;
-  finding.what = "The framework has made " + std::to_string(burst.calls) + " " +
-                 std::string(calls) + " within " + to_text(observations.elapsed() - burst.since) +
-                 ".";
+  finding.what = "The framework made " + std::to_string(burst.calls) + " " + std::string(calls) +
+                 " within " + to_text(observations.elapsed() - burst.since) + ".";
   finding.story = story_until(observations, now);
   finding.repair =
       "Wait before you repeat a call: for example, a second at first, and longer each time.";
@@ -403,12 +405,11 @@ Finding repeated_calls(const Observations& observations, std::string_view calls,
 Finding reused_task_id(const Observations& observations, const Example& example, Time now) {
   Finding finding = finding_for_example("reuses-task-ids", observations, example);
   finding.warning = true;
-  finding.what =
-      "The framework has launched more than one task with the id '" + finding.task + "'.";
+  finding.what = "The framework launched more than one task with the id '" + finding.task + "'.";
   finding.story.back() = story_line(observations, {now, "the framework launches this id again"});
   finding.repair =
       "Give each attempt a new id, such as the name and a random suffix. Otherwise a late update "
-      "of the old task looks like one of the new task.";
+      "for the old task looks like an update for the new one.";
   return finding;
 }
 

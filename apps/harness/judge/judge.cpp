@@ -38,7 +38,7 @@ std::string declined_offers(const Observations& observations) {
 
 std::string why_idle(const Observations& observations) {
   if (observations.figures.frameworks == 0)
-    return "the command has never subscribed, so nothing was tested";
+    return "the command never subscribed, so nothing was tested";
   std::string end;
   if (observations.ended()) {
     end = observations.exit_signal != 0
@@ -49,7 +49,7 @@ std::string why_idle(const Observations& observations) {
     // A framework that resolves the hostname in an offer fails before it can answer the offer.
     if (observations.offered > 0 && observations.declined == 0 && !observations.real_addresses)
       end += "; if it needs hostnames that resolve, set external.real_addresses";
-    return "the framework has launched no task, so nothing was tested; " +
+    return "the framework did not launch any tasks, so nothing was tested; " +
            declined_offers(observations) +
            (end.empty() ? "; give it work and agents that fit its tasks, or raise --start-timeout"
                         : end);

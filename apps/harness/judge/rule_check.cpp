@@ -318,8 +318,8 @@ class RuleCheck {
       } else if (!any_active_) {
         finding.repair =
             "The framework ended before it met the goal. Look for the cause in its output: some "
-            "drivers call TEARDOWN after an exception. If it ends when its work is done, set a "
-            "goal for external.tasks.finished.";
+            "drivers call TEARDOWN after an exception. If it is meant to exit when its work is "
+            "done, set a goal for external.tasks.finished.";
       } else if (misled_) {
         finding.repair =
             "The master has not yet reported a task's actual state to the framework, so this is "

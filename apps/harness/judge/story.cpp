@@ -73,7 +73,7 @@ std::string story_line(const Observations& observations, const StoryLine& line) 
 
 std::string real_state_text(const TaskRecord& task) {
   if (task.is_alive()) return "still runs on " + printable_text(task.copies.front().host.view());
-  return task.end ? "has ended" : "has never started";
+  return task.end ? "has ended" : "never started";
 }
 
 std::vector<std::string> story_of(const Observations& observations, const Text& id,

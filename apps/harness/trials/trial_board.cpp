@@ -42,7 +42,7 @@ Result<std::shared_ptr<TrialBoard>> TrialBoard::make() {
   void* const memory = mmap(nullptr, sizeof(TrialBoard), PROT_READ | PROT_WRITE,
                             MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   if (memory == MAP_FAILED) {
-    return refuse(std::string("cannot get memory for a trial: ") + std::strerror(errno));
+    return refuse(std::string("cannot allocate memory for a trial: ") + std::strerror(errno));
   }
   return std::shared_ptr<TrialBoard>(new (memory) TrialBoard,
                                      [](TrialBoard* board) { munmap(board, sizeof(TrialBoard)); });

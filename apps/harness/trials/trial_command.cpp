@@ -88,11 +88,12 @@ std::string why_not_started(const std::string& program, int error) {
   if (error != ENOENT) return why;
   if (access(program.c_str(), F_OK) == 0) {
     return why + (program.find('/') == std::string::npos
-                      ? "; expected ./ before a program in the current folder"
+                      ? "; to run a program in the current folder, prefix it with ./"
                       : "; the interpreter that it names is missing");
   }
-  if (program.find('=') < program.find(' ')) return why + "; expected env before a variable";
-  if (program.find(' ') != std::string::npos) why += "; expected the command without quotes";
+  if (program.find('=') < program.find(' '))
+    return why + "; to set a variable, start the command with `env`";
+  if (program.find(' ') != std::string::npos) why += "; do not put the whole command in quotes";
   return why;
 }
 

@@ -180,7 +180,7 @@ Result<TrialOutcome> supervise_trial(const FrameworkTrialOptions& options,
         .output = log.text};
   }
   if (!all_ended) {
-    outcome->error = "cannot end the processes of the command:";
+    outcome->error = "cannot terminate the command's processes:";
     for (const int pid : descendants()) outcome->error += " " + std::to_string(pid);
   }
   outcome->output = output.text;

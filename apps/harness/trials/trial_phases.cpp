@@ -91,7 +91,7 @@ class TrialPhases {
     cluster_->run();
 
     if (const auto violations = world().violations(); !violations.empty()) {
-      outcome_ = {.error = "a defect of Meseta, not of the framework: " + violations.front()};
+      outcome_ = {.error = "a bug in Meseta, not in the framework: " + violations.front()};
     }
     if (const std::string why = cluster_->zookeeper_error(); !why.empty())
       outcome_ = {.error = "a failure of ZooKeeper, not of the framework: " + why};
@@ -292,7 +292,7 @@ class TrialPhases {
       setting_.board.subscribed = true;
       enter(Phase::Launch);
     } else if (!is_starting()) {
-      abandon("the command has not subscribed within " + print_duration(options_.start_timeout.ns) +
+      abandon("the command did not subscribe within " + print_duration(options_.start_timeout.ns) +
               advice());
     }
   }

@@ -18,13 +18,15 @@ std::string settings_problem(const FaultSpec& fault, const FaultKind& kind) {
   if (kind.of == FaultKind::Of::Frameworks) {
     return "cannot be added while the cluster runs; list it under 'faults' in the scenario";
   }
-  if (kind.heals == FaultKind::Heals::AtOnce && fault.heal) return "ends at once and has no 'for'";
-  if (kind.heals == FaultKind::Heals::Certainly && !fault.heal) return "must end; give it a 'for'";
+  if (kind.heals == FaultKind::Heals::AtOnce && fault.heal)
+    return "ends immediately and does not take a 'for'";
+  if (kind.heals == FaultKind::Heals::Certainly && !fault.heal)
+    return "needs a duration; give it a 'for'";
   for (const Duration span : {fault.at, fault.heal.value_or(Duration{})}) {
     if (span < Duration{} || span > kInjectedSpanMax) return "needs times from 0 to 3650 days";
   }
   if (kind.size_min <= fault.size && fault.size <= kind.size_max) return "";
-  if (kind.unit == FaultKind::Unit::None) return "has no size";
+  if (kind.unit == FaultKind::Unit::None) return "does not take a size";
   return "needs a size from " + print_fault_size(kind, kind.size_min) + " to " +
          print_fault_size(kind, kind.size_max);
 }
@@ -44,13 +46,13 @@ std::string target_problem(const FaultSpec& fault, const FaultKind& kind, const 
     const std::string noun = agents ? "agents" : "simulated frameworks";
     if (!kind.hits(agents ? FaultKind::Agents : FaultKind::Frameworks)) return "cannot hit " + noun;
     if (!victims_of(fault, scenario, topology).indices.empty()) return "";
-    return "finds no " + noun + " for " + quote_input(name);
+    return "matches no " + noun + " for " + quote_input(name);
   }
   if (!kind.hits(FaultKind::Masters)) return "cannot hit masters";
   bool known = name == FaultSpec::kLeader || name == FaultSpec::kAllMasters;
   for (std::uint32_t i = 0; i < scenario.policy.masters; ++i)
     known = known || name == std::to_string(i);
-  return known ? "" : "finds no master " + quote_input(name);
+  return known ? "" : "names the unknown master " + quote_input(name);
 }
 
 }  // namespace

@@ -178,7 +178,7 @@ TEST(Judge, AReturnedTaskThatIsIgnoredMissesTheGoal) {
   c.come_back();
   c.call(Reconcile{});
   c.tell("t", State::Running);
-  c.expect("misses-goal", "has returned");
+  c.expect("misses-goal", "has reappeared");
 }
 
 TEST(Judge, ANewProcessNeedNotRememberTasks) {
