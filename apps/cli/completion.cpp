@@ -18,10 +18,11 @@ int print_completion(const Flags& flags) {
 }  // namespace
 
 Command completion_command() {
-  static const CommandLine kLine{.command = "completion",
-                                 .argument = "bash|zsh",
-                                 .summary = "Print the completion script for a shell.",
-                                 .about = "Both scripts are installed with Meseta."};
+  static const CommandLine kLine{
+      .command = "completion",
+      .argument = "bash|zsh",
+      .summary = "Print the completion script for a shell.",
+      .about = "The bash and zsh scripts are both installed with Meseta."};
   return {Purpose::Help, &kLine, print_completion};
 }
 

@@ -103,7 +103,7 @@ Command help_command() {
       .argument = "SUBCOMMAND",
       .argument_optional = true,
       .summary = "Describe a subcommand and its flags.",
-      .flags = {{.name = "all", .help = "Also show the flags that are seldom needed."}}};
+      .flags = {{.name = "all", .help = "Also show the flags that are rarely needed."}}};
   return {Purpose::Help, &kLine, help};
 }
 

@@ -26,7 +26,7 @@ int version(const Flags&) {
 Command version_command() {
   static const CommandLine kLine{
       .command = "version",
-      .summary = "Print the version, the history format and the commit of the program.",
+      .summary = "Print the program's version, history format and commit.",
       .about =
           "The commit is `unknown` if the source was neither a clone nor made by `git archive`. It "
           "is followed by `modified` if tracked files in the clone were changed."};

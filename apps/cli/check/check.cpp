@@ -98,22 +98,21 @@ Command check_command() {
        .summary = "Run a scenario under random faults, with many seeds.",
        .about =
            "Each seed injects different faults, which are healed at the end of the scenario's "
-           "duration. Then, within a time limit, a master must lead, all views of the cluster must "
-           "agree, and no task may wait. Goals on running, active and pending tasks must hold "
-           "then; other goals are only listed. Each seed runs at least twice, and must give the "
-           "same results. Failing scenarios are shrunk.\n\n"
+           "duration. Then, within a time limit, there must be a leader, all views of the cluster "
+           "must agree, and no task may be left waiting. Goals for running, active and pending "
+           "tasks must be met at that point; other goals are only listed. Each seed runs at least "
+           "twice, and must give the same results. Failing scenarios are shrunk.\n\n"
            "COMMAND is a framework to test, in any language. It is started once for each seed, "
            "with the address of a simulated cluster in place of {master} and in MESOS_MASTER, and "
-           "a folder of its own in place of {folder} and in MESETA_FOLDER. {port} is a free port. "
+           "its own folder in place of {folder} and in MESETA_FOLDER. {port} is a free port. "
            "Faults also affect its connection. The framework fails if it does not know the state "
            "of its tasks at the end. If it fails a run without faults, the seeds do not count.\n\n"
            "The exit status is 0 if no seed failed, 2 for invalid input or a seed without a "
-           "verdict, 3 if a seed failed, and 4 if --require-coverage found that something did not "
-           "occur.",
+           "verdict, 3 if a seed failed, and 4 if --require-coverage found a gap in coverage.",
        .flags = {
            {.name = "seeds",
             .value = "A..B",
-            .help = "Seeds to run, or a single one.",
+            .help = "Range of seeds to run, or a single seed.",
             .standard = "1..100, or 1..50 with a command; unlimited with --for"},
            {.name = "for",
             .value = std::string(kDuration),
@@ -126,12 +125,12 @@ Command check_command() {
             .standard = "the number of processors, or up to 64 with a command"},
            {.name = "faults",
             .value = "KIND,...",
-            .help = "Kinds of random faults to add to those of the scenario, or all, or none. With "
-                    "a command, all means only a subset of the kinds.",
+            .help = "Kinds of random faults to add to the scenario's own faults, or `all` or "
+                    "`none`. With a command, `all` selects only a subset of the kinds.",
             .standard = "all"},
            {.name = "set",
             .value = "PATH=VALUE",
-            .help = "Replace a value of the scenario, such as cluster.rack-a.count=20.",
+            .help = "Override a value in the scenario, such as cluster.rack-a.count=20.",
             .repeatable = true},
            {.name = "out",
             .value = "DIR",
@@ -139,8 +138,8 @@ Command check_command() {
             .standard = "the current folder"},
            {.name = "history",
             .value = "FILE",
-            .help = "Write all events to this file, for `meseta replay`. Needs a single seed, and "
-                    "no command.",
+            .help = "Write all events to this file, for `meseta replay`. Requires a single seed, "
+                    "and cannot be used with a command.",
             .standard = "none"},
            {.name = "fail-fast", .help = "Stop at the first failure, and do not shrink it."},
            {.name = "require-coverage",

@@ -9,11 +9,11 @@ std::vector<Flag> external_flags() {
        .help = "Simulated seconds per real second. Timeouts that wait for the framework still use "
                "real time.",
        .range = "1 to 1000",
-       .standard = "such that the scenario's duration takes 10 seconds"},
+       .standard = "the speed at which the scenario's duration passes in 10 seconds"},
       {.name = "settle",
        .value = std::string(kDuration),
        .help = "Real time that the framework has to recover after the faults have healed, and "
-               "again after its stream was ended.",
+               "again after its stream is closed.",
        .range = "1s to 1h",
        .standard = "20s"},
       {.name = "start-timeout",
@@ -30,7 +30,7 @@ std::vector<Flag> external_flags() {
       {.name = "restart", .help = "Start the command again when it fails, as a supervisor does."},
       {.name = "repeat",
        .value = "N",
-       .help = "Number of repetitions of a shrunk scenario. With 0, failures are not shrunk.",
+       .help = "Number of times to rerun a shrunk scenario. With 0, failures are not shrunk.",
        .range = "0 to 100",
        .standard = "5"},
   };

@@ -15,7 +15,8 @@ bool is_set_but_empty(const char* variable) {
 }
 
 std::string empty_variable_text(const std::string& variable, const std::string& flag) {
-  return variable + " is empty; is a shell variable unset? Unset it, or add --" + flag;
+  return variable + " is empty; is a shell variable unset? Unset " + variable + ", or add --" +
+         flag;
 }
 
 // Returns an error message if an environment variable is set but empty, so that a default would

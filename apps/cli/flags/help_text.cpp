@@ -110,15 +110,15 @@ std::vector<HelpEntry> value_kinds(const CommandLine& line) {
 
 std::string other_sources(const CommandLine& line) {
   if (is_client(line)) {
-    return "--master, --credential and the --ssl-* flags can also be set in the environment, such "
-           "as --master by MESETA_MASTER or MESOS_MASTER, and in the file given by --config, such "
-           "as `master: 127.0.0.1:5050`. The command line takes precedence over the environment, "
-           "and the environment over the file.";
+    return "--master, --credential, --request-timeout and the --ssl-* flags can also be set in the "
+           "environment (for --master, MESETA_MASTER or MESOS_MASTER) or in the --config file (for "
+           "example, `master: 127.0.0.1:5050`). The command line takes precedence over the "
+           "environment, and the environment over the file.";
   }
   if (!line.configurable) return {};
-  return "Flags can also be set in the environment, such as --work-dir by MESETA_WORK_DIR or "
-         "MESOS_WORK_DIR, and in the file given by --config, such as `work-dir: DIR`. The command "
-         "line takes precedence over the environment, and the environment over the file.";
+  return "Flags can also be set in the environment (for --work-dir, MESETA_WORK_DIR or "
+         "MESOS_WORK_DIR) or in the --config file (for example, `work-dir: DIR`). The command line "
+         "takes precedence over the environment, and the environment over the file.";
 }
 
 std::string help_head(const CommandLine& line, std::size_t width) {

@@ -53,14 +53,14 @@ Result<JsonOfFlag> json_of_flag(const std::string& name, const std::string& valu
   if (!json.file.empty()) {
     auto text = DiskFiles().read(json.file);
     if (!text && !may_quote_value(name, value)) {
-      return refuse(json.flag + ": neither JSON nor a file that can be read");
+      return refuse(json.flag + ": the value is neither JSON nor a readable file");
     }
     if (!text) return refuse(json.flag + ": " + text.error().message + ", or JSON");
     json.text = *std::move(text);
   }
   if (const std::size_t byte = find_non_utf8(json.text); byte != std::string::npos) {
-    return refuse(json.describe("column " + std::to_string(byte + 1) +
-                                ": the text is not encoded in UTF-8; expected UTF-8"));
+    return refuse(
+        json.describe("column " + std::to_string(byte + 1) + ": the text is not valid UTF-8"));
   }
   return json;
 }
@@ -75,8 +75,7 @@ Result<void> check_json(const JsonOfFlag& json) {
   // The text can be a secret, so no message quotes it.
   std::string what = error->what;
   if (error->kind == JsonFault::Kind::InvalidValue) what = "invalid value";
-  if (error->kind == JsonFault::Kind::RepeatedField)
-    what = "a field is listed twice; expected it once";
+  if (error->kind == JsonFault::Kind::RepeatedField) what = "a field is listed twice";
   if (!is_json(json.text)) what = "invalid JSON; expected '{'";
   return refuse(json.describe(error->prefix() + what));
 }

@@ -25,12 +25,12 @@ constexpr MesosFlag rejected(Words name, Words why, Words usual = {}) {
 // Formatting is turned off so that each flag stays on one line.
 // clang-format off
 constexpr Words kOwnElection = "modules cannot elect or find the leader; use --store on the masters, and give its URL in --master";
-constexpr Words kNoSaslModules = "v0 schedulers use CRAM-MD5, and all others HTTP authentication; use --credentials or --http-authenticators";
-constexpr Words kRegistry = "the registry is in the store given by --zk, or else a SQLite file in --work-dir";
+constexpr Words kNoSaslModules = "v0 schedulers use CRAM-MD5, and all other clients use HTTP authentication; use --credentials or --http-authenticators";
+constexpr Words kRegistry = "the registry is in the store given by --zk, or else in a SQLite file in --work-dir";
 constexpr Words kOnePolicy = "one policy orders both roles and frameworks";
-constexpr Words kRetries = "authentication is part of the registration; use --registration-backoff-factor";
+constexpr Words kRetries = "authentication is part of registration; use --registration-backoff-factor";
 constexpr Words kAppc = "appc images are not pulled; unpack them into --images-dir";
-constexpr Words kOldPuller = "a registry names its own login server; use --docker-registry and --docker-config";
+constexpr Words kOldPuller = "each image registry specifies its own authentication server; use --docker-registry and --docker-config";
 constexpr Words kNoProviders = "there are no resource providers and no CSI; use --resources, and host volumes";
 constexpr Words kNoNetCls = "there is no cgroups/net_cls isolator; network/port_mapping limits and counts traffic";
 constexpr Words kAllStatistics = "network/port_mapping always reports all statistics in /monitor/statistics";
@@ -39,7 +39,7 @@ constexpr Words kNoSystemd = "tasks stay in the agent's service; use KillMode=pr
 constexpr Words kOwnTokenKey = "each agent generates its own key in --work-dir";
 constexpr Words kNoXfs = "there is no disk/xfs isolator; use disk/du with --enforce-container-disk-quota";
 constexpr Words kNoFlows = "containers share one queue; use --egress-rate-limit-per-container";
-constexpr Words kFoundCgroups = "cgroups are found where they are mounted; use --isolation and --cgroups-root";
+constexpr Words kFoundCgroups = "cgroup mount points are detected automatically; use --isolation and --cgroups-root";
 
 constexpr MesosFlag kCommonFlags[]{
     applied("acls"),
@@ -49,7 +49,7 @@ constexpr MesosFlag kCommonFlags[]{
     applied("authenticate_http_readwrite"),
     applied("domain"),
     ignored("external_log_file", "only the log in --log-dir is served over HTTP"),
-    rejected("firewall_rules", "endpoint rules are not supported, so all endpoints would be open; get_endpoints in --acls can close some"),
+    rejected("firewall_rules", "endpoint rules are not supported, so all endpoints would be open; get_endpoints in --acls can restrict some of them"),
     applied("hooks", "modules must be built for Meseta"),
     applied("hostname"),
     ignored("hostname_lookup", "names are not looked up; use --hostname"),
@@ -58,7 +58,7 @@ constexpr MesosFlag kCommonFlags[]{
     applied("ip", "the default is 0.0.0.0, as in Mesos"),
     renamed("ip_discovery_command", "ip", "the shell runs the command at startup"),
     applied("log_dir"),
-    ignored("logbufsecs", "each line is written at once; use --logging-level to write less", "0"),
+    ignored("logbufsecs", "each line is written immediately; use --logging-level to write less", "0"),
     applied("logging_level"),
     rejected("master_detector", kOwnElection),
     ignored("memory_profiling", "there is no /memory-profiler; use a profiler such as heaptrack", "false"),
@@ -83,7 +83,7 @@ constexpr MesosFlag kMasterFlags[]{
     applied("authentication_v0_timeout"),
     rejected("authenticators", kNoSaslModules, "crammd5"),
     renamed("authorizers", "authorizer", "a module is consulted in addition to --acls, not instead of it", "local"), applied("cluster"),
-    applied("credentials", "only in JSON"),
+    applied("credentials", "only the JSON format is supported"),
     applied("fair_sharing_excluded_resource_names"),
     applied("filter_gpu_resources"),
     renamed("framework_sorter", "allocation-policy", kOnePolicy),
@@ -101,7 +101,7 @@ constexpr MesosFlag kMasterFlags[]{
     applied("offer_constraints_re2_max_program_size"),
     applied("offer_timeout"),
     ignored("publish_per_framework_metrics", "/metrics/snapshot always includes these metrics", "true"),
-    applied("quorum", "above 1 it needs --zk or --store, which replicates the registry", "1"),
+    applied("quorum", "a value above 1 requires --zk or --store, which replicates the registry", "1"),
     applied("rate_limits"),
     applied("recovery_agent_removal_limit"),
     ignored("registry", kRegistry),
@@ -124,10 +124,10 @@ constexpr MesosFlag kMasterFlags[]{
 };
 
 constexpr MesosFlag kAgentFlags[]{
-    ignored("agent_features", "all agents have the same features; frameworks choose by their capabilities"),
+    ignored("agent_features", "all agents have the same features; frameworks select features through their capabilities"),
     ignored("agent_subsystems", "the agent gets no cgroups for accounting; use systemd's accounting"),
     renamed("allowed_capabilities", "effective-capabilities", kCapabilityIsolator),
-    rejected("allowed_devices", "cgroups/devices allows only its own list; leave that isolator out"),
+    rejected("allowed_devices", "cgroups/devices allows only its built-in list of devices; omit that isolator"),
     ignored("appc_simple_discovery_uri_prefix", kAppc),
     ignored("appc_store_dir", kAppc),
     applied("attributes"),
@@ -155,7 +155,7 @@ constexpr MesosFlag kAgentFlags[]{
     applied("container_ports_watch_interval"),
     rejected("containerizer_path", "there is no external containerizer; use a module in --containerizers"),
     applied("containerizers"),
-    applied("credential", "only in JSON"),
+    applied("credential", "only the JSON format is supported"),
     rejected("csi_plugin_config_dir", kNoProviders),
     applied("default_container_dns"),
     rejected("default_container_image", "there is no external containerizer; use --default-container-info"),
@@ -170,7 +170,7 @@ constexpr MesosFlag kAgentFlags[]{
     ignored("docker_auth_server", kOldPuller),
     ignored("docker_auth_server_port", kOldPuller),
     applied("docker_config"),
-    rejected("docker_ignore_runtime", "the entrypoint, variables and folder of an image would apply; set them in the task", "false"),
+    rejected("docker_ignore_runtime", "the image's entrypoint, environment and working folder would still apply; set them in the task", "false"),
     applied("docker_kill_orphans"),
     renamed("docker_local_archives_dir", "images-dir"),
     ignored("docker_mesos_image", "meseta-docker runs beside the agent; keep it alive as meseta-agent.service does"),
@@ -196,7 +196,7 @@ constexpr MesosFlag kAgentFlags[]{
     applied("eth0_name"),
     applied("executor_environment_variables"),
     applied("executor_registration_timeout"),
-    ignored("executor_reregistration_retry_interval", "v0 executors are asked every 2 s, and others reconnect by themselves; use --executor-reregistration-timeout"),
+    ignored("executor_reregistration_retry_interval", "v0 executors are asked to reconnect every 2 s, and other executors reconnect on their own; use --executor-reregistration-timeout"),
     applied("executor_reregistration_timeout"),
     ignored("executor_secret_key", kOwnTokenKey),
     applied("executor_shutdown_grace_period"),
@@ -212,7 +212,7 @@ constexpr MesosFlag kAgentFlags[]{
     ignored("http_command_executor", "commands need no executor"),
     applied("http_credentials"),
     applied("http_executor_domain_sockets"),
-    ignored("http_heartbeat_interval", "the interval is fixed; executors need no setting"),
+    ignored("http_heartbeat_interval", "the interval is fixed; executors need no configuration"),
     ignored("image_gc_config", "unused layers are removed when the disk fills; use --gc-disk-headroom"),
     ignored("image_providers", "an agent that runs as root needs no flag to run images"),
     ignored("image_provisioner_backend", "the mesos containerizer uses overlayfs; pulled layers are kept in --docker-store-dir", "overlay"),
@@ -233,7 +233,7 @@ constexpr MesosFlag kAgentFlags[]{
     ignored("network_enable_socket_statistics", kAllStatistics, "true"),
     ignored("network_enable_socket_statistics_details", kAllStatistics, "true"),
     ignored("network_enable_socket_statistics_summary", kAllStatistics, "true"),
-    renamed("nvidia_gpu_devices", "gpu-devices", "the cards must be in a CDI file"),
+    renamed("nvidia_gpu_devices", "gpu-devices", "the GPUs must be listed in a CDI file"),
     applied("oversubscribed_resources_interval"),
     applied("perf_duration"),
     applied("perf_events"),
@@ -255,7 +255,7 @@ constexpr MesosFlag kAgentFlags[]{
     applied("seccomp_profile_name"),
     applied("secret_resolver", "modules must be built for Meseta"),
     applied("strict"),
-    rejected("switch_user", "tasks would still switch users; let frameworks name the agent's user", "true"),
+    rejected("switch_user", "tasks would still switch users; have frameworks specify the agent's user", "true"),
     ignored("systemd_enable_support", kNoSystemd),
     ignored("systemd_runtime_directory", kNoSystemd),
     ignored("volume_gid_range", "PARENT volumes can be used by all tasks of a group; no range is needed"),

@@ -25,7 +25,8 @@ Result<void> load_libraries(const Flags& flags) {
   const auto list = flags.get("modules");
   const auto folder = flags.get("modules-dir");
   if (!list && !folder) return {};
-  if (list && folder) return refuse("--modules: cannot be combined with --modules-dir; give one");
+  if (list && folder)
+    return refuse("--modules: cannot be combined with --modules-dir; specify only one of them");
   const std::string flag = list ? "modules" : "modules-dir";
   const auto values = list ? std::vector{*list} : manifests_in(*folder);
   TRY(values);
@@ -55,8 +56,7 @@ CommandLine with_module_flags(CommandLine line, const std::string& group) {
   line.flags.push_back(
       {.name = "modules-dir",
        .value = "DIR",
-       .help =
-           "Folder of files in the --modules format, which are read in the order of their names.",
+       .help = "Folder of files in the --modules format, which are read in order of file name.",
        .standard = "none",
        .group = group});
   return line;

@@ -16,7 +16,8 @@ inline constexpr const char* kIntroduction =
 
 inline constexpr const char* kAboutConnections =
     "Subcommands that talk to a cluster share these flags. You need none of them after `meseta "
-    "init` or `meseta login`. Without a login, most of them use the cluster of `meseta local`.";
+    "init` or `meseta login`. Without a login, most of them use the cluster that `meseta local` "
+    "starts.";
 
 // Returns the CommandLine of the subcommand `name`, or null if there is no such subcommand.
 [[nodiscard]] const CommandLine* line_named(const std::string& name,

@@ -23,8 +23,8 @@ std::string foreign_word_advice(const std::string& word, std::span<const Command
       {{"status", "info"}, "ps", "shows the services, and `meseta state` shows the cluster"},
       {{"inspect", "describe"},
        "ps",
-       "with the name of a service shows its instances, and `meseta why` shows what it is waiting "
-       "for"},
+       "shows the instances of a service that you name, and `meseta why` shows what the service is "
+       "waiting for"},
       {{"nodes", "node", "sinfo"}, "agents", "lists the machines that run tasks"},
       {{"pods", "pod", "alloc", "squeue"}, "tasks", "lists the tasks"},
       {{"deploy", "apply", "create", "update", "stack", "compose"},

@@ -53,7 +53,7 @@ int new_module(const Flags& flags) {
 Command module_list_command() {
   static const CommandLine kLine =
       with_module_flags({.command = "module",
-                         .summary = "Load and list modules, or start a new one.",
+                         .summary = "Load and list modules, or create a new one.",
                          .about = "The exit status is 2 if a module cannot be loaded or created."});
   return {Purpose::Simulate, &kLine, list_modules};
 }

@@ -33,12 +33,15 @@ std::vector<Flag> common_buy_flags() {
        .help = "Number of months of monthly costs to add to a purchase price.",
        .range = "1 to 240",
        .standard = "36"},
-      {.name = "skip-goals", .help = "Pack the tasks even if there are goals."},
+      {.name = "skip-goals",
+       .help = "Pack the tasks instead of simulating the scenario, even if it has goals."},
       {.name = "any-architecture",
        .help = "Let tasks move to another processor architecture, such as arm64."}};
   for (Flag flag : packed_plan_flags()) {
     if (flag.name == "failure-domain")
-      flag.standard = "domain if there are several, else none with goals and agent without";
+      flag.standard =
+          "domain if there are several domains; otherwise none if the scenario has goals, or agent "
+          "if it has no goals";
     if (flag.name == "failure-domain" || flag.name == "keep") flags.push_back(flag);
   }
   return flags;
@@ -48,7 +51,8 @@ std::vector<Flag> flags_of_packed_buy() {
   std::vector<Flag> flags = packed_plan_flags();
   std::erase_if(flags,
                 [](const Flag& one) { return one.name == "failure-domain" || one.name == "keep"; });
-  flags.push_back({.name = "waiting", .help = "Add the tasks that wait in the recorded state."});
+  flags.push_back(
+      {.name = "waiting", .help = "Include the tasks that are waiting in the recorded state."});
   for (const Flag& flag : wanted_file_flags()) flags.push_back(flag);
   return flags;
 }
@@ -79,7 +83,8 @@ Result<planning::Offers> read_offers(Scenario& scenario, const Flags& flags) {
   auto offers = planning::Offers::read(
       scenario, {flags.get("failure-domain"), static_cast<std::uint32_t>(*months)});
   if (offers && flags.has("months") && !offers->has_purchase_prices)
-    return refuse("--months: all prices are monthly; expected a class with a purchase_price");
+    return refuse(
+        "--months: all prices are monthly; this flag requires a class with a purchase_price");
   return offers;
 }
 
@@ -87,12 +92,13 @@ Result<planning::FutureTasks> read_future_tasks(const Flags& flags, const planni
                                                 const planning::PackedPlan& input) {
   if (input.state.tasks.size() * growth.per_million / 1'000'000 > kGrownTasksMax) {
     return invalid_value("--growth", growth.text,
-                         "growth of at most " + counted(kGrownTasksMax, "task"));
+                         "a percentage that adds at most " + counted(kGrownTasksMax, "task"));
   }
   auto files = read_wanted_files(flags, input.state.scenario);
   TRY(files);
   if (flags.has("waiting") && !input.source.recorded())
-    return refuse("--waiting: the state is simulated; expected a recorded one");
+    return refuse(
+        "--waiting: this flag requires a recorded cluster state, but the state is simulated");
   return planning::FutureTasks{
       .growth = growth, .files = *std::move(files), .waiting = flags.has("waiting")};
 }
@@ -166,23 +172,25 @@ Result<planning::RenderedAnswer> ask_buy(const Flags& flags) {
   for (const Flag& flag : simulated ? flags_of_packed_buy() : flags_of_simulated_buy()) {
     if (!flags.has(flag.name)) continue;
     return refuse("--" + flag.name +
-                  (simulated ? ": the scenario is simulated for its goals; add --skip-goals to "
-                               "pack the tasks of one state"
-                             : ": nothing is simulated; expected goals, and no --skip-goals"));
+                  (simulated
+                       ? ": this flag applies only to packing, but the scenario has goals and is "
+                         "therefore simulated; add --skip-goals to pack the tasks instead"
+                       : ": this flag applies only to a simulation, which requires goals and is "
+                         "turned off by --skip-goals"));
   }
   return simulated ? ask_buy_by_simulation(*question, *growth, flags)
                    : ask_buy_by_packing(*question, *growth, flags);
 }
 
 CommandLine line_of_buy() {
-  CommandLine line{
-      .command = "plan buy",
-      .summary = "Find the cheapest agents to buy, and the racks or zones for them.",
-      .about =
-          "A scenario with goals is simulated with the loss of each domain. The flags from "
-          "--effort to --namespace then need --skip-goals. Without goals, the tasks of one state "
-          "are packed. The exit status is 1 if no purchase is enough.",
-      .flags = common_buy_flags()};
+  CommandLine line{.command = "plan buy",
+                   .summary = "Find the cheapest agents to buy, and the racks or zones for them.",
+                   .about =
+                       "If the scenario has goals, the command simulates the loss of each domain, "
+                       "and accepts the flags from --effort to --namespace only with --skip-goals. "
+                       "Without goals, it packs the tasks from one snapshot of the cluster. The "
+                       "exit status is 1 if no purchase is sufficient.",
+                   .flags = common_buy_flags()};
   for (const Flag& flag : flags_of_simulated_buy()) line.flags.push_back(flag);
   for (const Flag& flag : flags_of_packed_buy()) line.flags.push_back(flag);
   return with_question_flags(std::move(line), "1..20");

@@ -57,12 +57,12 @@ Command plan_compact_command() {
                   .standard = "1m"},
                  {.name = "copies-max",
                   .value = "N",
-                  .help = "Largest cluster to simulate, in copies of the current cluster.",
+                  .help = "Largest cluster to simulate, as a multiple of the current cluster.",
                   .range = "1 to 100",
                   .standard = "8"},
                  {.name = "simulate",
-                  .help = "Let the frameworks of an imported cluster place its tasks, in a "
-                          "simulation. This is slower."}}},
+                  .help = "For an imported cluster, run a simulation in which its frameworks place "
+                          "the tasks. This is slower."}}},
       "1..11");
   return {Purpose::Simulate, &kLine,
           [](const Flags& flags) { return print_answer(ask_compact(flags)); }};

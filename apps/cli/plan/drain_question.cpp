@@ -45,18 +45,20 @@ Command plan_drain_command() {
        .about =
            "No cluster is changed. The exit status is 1 if a task cannot be evicted, cannot be "
            "placed or is not replaced, or if a goal is missed in a run that drains the agents.",
-       .flags = {{.name = "agents",
-                  .value = "A,B",
-                  .help = "Agents to remove: names of agents or classes, with the wildcards * and "
-                          "?.",
-                  .repeatable = true},
-                 {.name = "domain",
-                  .value = "A,B",
-                  .help = "Domains to remove, with all domains below them.",
-                  .repeatable = true},
-                 planning::StateSource::flag(),
-                 goal_flag(),
-                 {.name = "skip-goals", .help = "Do not simulate the scenario for its goals."}}},
+       .flags =
+           {{.name = "agents",
+             .value = "A,B",
+             .help =
+                 "Agents to remove: names of agents or classes. The wildcards * and ? are allowed.",
+             .repeatable = true},
+            {.name = "domain",
+             .value = "A,B",
+             .help = "Domains to remove, with all domains below them.",
+             .repeatable = true},
+            planning::StateSource::flag(),
+            goal_flag(),
+            {.name = "skip-goals",
+             .help = "Skip the simulation that checks the scenario's goals."}}},
       "1..10");
   return {Purpose::Simulate, &kLine,
           [](const Flags& flags) { return print_answer(ask_drain(flags)); }};

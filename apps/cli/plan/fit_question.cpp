@@ -31,8 +31,8 @@ Result<planning::RenderedAnswer> ask_fit_of_files(const planning::Question& ques
     options.domains = *std::move(domains);
   } else if (flags.has("failure-domain")) {
     return refuse(
-        "--failure-domain: losses are counted for copies of one task; expected a --file with one "
-        "workload that does not run on every agent");
+        "--failure-domain: the loss of a domain can be evaluated only for identical tasks; --file "
+        "must contain a single workload, which must not run on every agent");
   }
   const auto source = planning::StateSource::read(question, flags);
   TRY(source);
@@ -66,12 +66,12 @@ CommandLine line_of_fit() {
       .flags = wanted_task_flags()};
   const std::vector<Flag> files = wanted_file_flags();
   line.flags.insert(line.flags.begin() + 1, files.begin(), files.end());
-  line.flags.push_back(
-      {.name = "failure-domain",
-       .value = "KIND",
-       .help = "Agents that fail together: those with the same domain, region, zone, level:N (the "
-               "first N names of the domain), attribute:NAME or class, or each agent.",
-       .standard = "domain if there are several, else agent"});
+  line.flags.push_back({.name = "failure-domain",
+                        .value = "KIND",
+                        .help = "How to group agents that fail together: by domain, region, zone, "
+                                "level:N (the first N parts of the domain), attribute:NAME or "
+                                "class. With agent, each agent fails on its own.",
+                        .standard = "domain if there are several domains, otherwise agent"});
   line.flags.push_back(planning::StateSource::flag());
   return with_question_flags(std::move(line), "1..10");
 }

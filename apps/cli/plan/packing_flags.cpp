@@ -9,21 +9,23 @@
 namespace meseta::cli {
 
 std::vector<Flag> packed_plan_flags() {
-  return {{.name = "keep",
-           .value = "A,B",
-           .help = "Agents or classes to keep, along with their tasks, with the wildcards * and ?.",
-           .repeatable = true},
-          {.name = "failure-domain",
-           .value = "KIND",
-           .help = "Keep enough free capacity to lose any one failure domain of this kind: domain, "
-                   "region, zone, level:N, attribute:NAME, class, agent or none.",
-           .standard = "domain if there are several, else agent"},
-          {.name = "effort",
-           .value = "N",
-           .help = "Multiplier for the number of steps that the search may take.",
-           .range = "1 to 100",
-           .standard = "1"},
-          planning::StateSource::flag()};
+  return {
+      {.name = "keep",
+       .value = "A,B",
+       .help =
+           "Agents or classes to keep, along with their tasks. The wildcards * and ? are allowed.",
+       .repeatable = true},
+      {.name = "failure-domain",
+       .value = "KIND",
+       .help = "Keep enough free capacity to lose any one failure domain of this kind: domain, "
+               "region, zone, level:N, attribute:NAME, class, agent or none.",
+       .standard = "domain if there are several domains, otherwise agent"},
+      {.name = "effort",
+       .value = "N",
+       .help = "Multiplier for the number of steps that the search may take.",
+       .range = "1 to 100",
+       .standard = "1"},
+      planning::StateSource::flag()};
 }
 
 Result<planning::Selection> read_kept_agents(const Scenario& scenario, const Flags& flags) {
@@ -43,7 +45,8 @@ Result<planning::PackedPlan> read_packed_plan(const planning::Question& question
   auto source = planning::StateSource::read(question, flags);
   TRY(source);
   if (flags.has("seeds") && question.seeds.count() > 1 && !source->is_kubernetes()) {
-    return refuse("--seeds: the plan is for one state of the cluster; expected one seed");
+    return refuse(
+        "--seeds: the plan is based on a single snapshot of the cluster; expected one seed");
   }
   auto state = source->first();
   TRY(state);

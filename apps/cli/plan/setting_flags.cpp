@@ -7,8 +7,8 @@ std::vector<cli::Flag> Setting::flags() {
   return {
       {.name = "class",
        .value = "NAME",
-       .help = "Agent class to find the number of agents for. With the wildcards * and ?, all "
-               "matching classes get the same number.",
+       .help = "Agent class to size. With the wildcards * and ?, all matching classes get the same "
+               "number of agents.",
        .standard = "the only class"},
       {.name = "setting",
        .value = "PATH",
@@ -25,8 +25,9 @@ std::vector<cli::Flag> Setting::flags() {
        .standard = "ten times the class size or --min, at least 100"},
       {.name = "step",
        .value = "VALUE",
-       .help = "Distance between two values.",
-       .standard = "1, or the last decimal of the bounds; for durations, a suitable unit"},
+       .help = "Increment between the values to try.",
+       .standard = "1, or one unit in the last decimal place of the bounds; for durations, a "
+                   "suitable unit"},
       {.name = "largest",
        .help = "Find the largest value instead of the smallest, for example the highest load."}};
 }

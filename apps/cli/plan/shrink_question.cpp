@@ -29,7 +29,7 @@ CommandLine line_of_shrink() {
                    .summary = "Find the agents to remove, their order, and the savings.",
                    .about =
                        "Enough capacity stays free for the loss of any one failure domain; the "
-                       "answer names exceptions. Control plane agents are kept.",
+                       "answer lists any exceptions. Control plane agents are kept.",
                    .flags = packed_plan_flags()};
   line.flags.push_back(
       {.name = "headroom",

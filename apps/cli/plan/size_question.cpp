@@ -18,7 +18,7 @@ Result<planning::RenderedAnswer> ask_size(const Flags& flags) {
   const auto question = read_question(*plan_size_command().line, flags);
   TRY(question);
   if (question->plan.goals.empty()) {
-    return refuse("the scenario has no goals; expected one, such as --goal 'waiting.p99 < 1m'");
+    return refuse("the scenario has no goals; add one, such as --goal 'waiting.p99 < 1m'");
   }
   const auto setting = planning::Setting::read(*question, flags);
   TRY(setting);
@@ -37,9 +37,9 @@ CommandLine line_of_size() {
       .flags = planning::Setting::flags()};
   line.flags.push_back(goal_flag());
   line.flags.push_back(seed_share_flag());
-  line.flags.push_back(
-      {.name = "prove",
-       .help = "Try each value before the answer, instead of assuming that it misses the goals."});
+  line.flags.push_back({.name = "prove",
+                        .help = "Try every value that precedes the answer, instead of assuming "
+                                "that those values miss the goals."});
   return with_question_flags(std::move(line), "1..20");
 }
 

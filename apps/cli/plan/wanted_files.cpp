@@ -18,8 +18,8 @@ constexpr std::uint64_t kWantedTasksMax = 1'000'000;
 std::vector<Flag> wanted_file_flags() {
   return {{.name = "file",
            .value = "PATH",
-           .help = "Workloads to add: Kubernetes manifests, a folder with them, a services file, "
-                   "or - for the standard input.",
+           .help = "Workloads to add: Kubernetes manifests, a folder of manifests, a services "
+                   "file, or - for the standard input.",
            .repeatable = true,
            .standard = "none"},
           {.name = "namespace",
@@ -31,7 +31,7 @@ std::vector<Flag> wanted_file_flags() {
 Result<planning::Manifests> read_wanted_files(const Flags& flags, const Scenario& scenario) {
   if (!flags.has("file")) {
     if (flags.has("namespace"))
-      return refuse("--namespace: there are no manifests; expected --file");
+      return refuse("--namespace: this flag applies only to manifests given with --file");
     return planning::Manifests{};
   }
   DiskFiles disk;

@@ -51,7 +51,8 @@ Result<void> read_task_cards(const Flags& flags, DemandShape& needs) {
       return invalid_value("--task", task, "no gpus together with --cards or --card-milli");
     }
     if (gpus > 1000 && (gpus % 1000 != 0 || gpus / 1000 > Cards::kCountMax)) {
-      return invalid_value("--task", task, "up to 1024 whole gpus, or a part of one; see --cards");
+      return invalid_value("--task", task,
+                           "up to 1024 whole gpus, or a fraction of one; see --cards");
     }
     needs.cards = static_cast<std::uint32_t>((gpus + 999) / 1000);
     return {};
@@ -73,7 +74,7 @@ Result<void> read_task_models(const Flags& flags, const Scenario& scenario,
   task.models = listed_values(flags, "models");
   std::sort(task.models.begin(), task.models.end());
   if (!task.models.empty() && task.needs.cards == 0) {
-    return refuse("--models: the task has no cards; expected --cards, or gpus in --task");
+    return refuse("--models: the task requests no GPU cards; add --cards, or gpus in --task");
   }
   std::set<std::string> known;
   for (const AgentClass& agents : scenario.cluster) known.insert(agents.gpu_model);
@@ -126,7 +127,8 @@ Result<void> read_task_priority(const Flags& flags, const Scenario& scenario,
   task.priority = static_cast<Priority>(value);
   if (!scenario.policy.preemption.enabled) {
     return refuse(
-        "--priority: the scenario does not preempt; expected --set policy.preemption=true");
+        "--priority: preemption is disabled in the scenario; enable it with --set "
+        "policy.preemption=true");
   }
   const Priority highest = priorities_of_role(scenario.policy, task.role).highest;
   if (value <= highest || scenario.imported_from == "kubernetes") return {};
@@ -162,7 +164,7 @@ Result<placement::Rules> named_task_rules(const Flags& flags, const Scenario& sc
     if (rules.name == name) return rules;
     names.push_back(rules.name);
   }
-  return refuse(quoted_value("--rules", name) + ": the scenario has no such rules" +
+  return refuse(quoted_value("--rules", name) + ": the scenario has no rules with this name" +
                 known_names(name, names, "a scenario with rules"));
 }
 
@@ -206,17 +208,17 @@ std::vector<Flag> wanted_task_flags() {
   return {
       {.name = "task",
        .value = "RESOURCES",
-       .help = "Resources of one task, such as 'cpus:4;mem:16384' or 'cpus:500m;mem:1Gi'. gpus are "
-               "whole cards, or a "
-               "part of one. Required without --file."},
+       .help = "Resources of one task, such as 'cpus:4;mem:16384' or 'cpus:500m;mem:1Gi'. The gpus "
+               "amount is a whole number of cards, or a fraction of one card. Required without "
+               "--file."},
       {.name = "cards",
        .value = "N",
-       .help = "Number of GPU cards of one task.",
+       .help = "Number of GPU cards per task.",
        .range = "0 to 1024",
        .standard = "0, or 1 with --card-milli"},
       {.name = "card-milli",
        .value = "N",
-       .help = "Part of each card, in thousandths.",
+       .help = "Share of each card that a task uses, in thousandths.",
        .range = "1 to 1000",
        .standard = "1000"},
       {.name = "models",
@@ -244,9 +246,8 @@ std::vector<Flag> wanted_task_flags() {
       task_rule_flag("constraint", "CONDITION",
                      "Condition that an agent must meet, such as 'disk == ssd'."),
       task_rule_flag("toleration", "TAINT", "Taint that the tasks tolerate, such as gpu=true."),
-      task_rule_flag("host-port", "PORT",
-                     "Port of the agent that each task needs, such as 80 or 53/udp."),
-      task_rule_flag("label", "NAME=VALUE", "Label of the tasks, by which rules select them."),
+      task_rule_flag("host-port", "PORT", "Host port that each task needs, such as 80 or 53/udp."),
+      task_rule_flag("label", "NAME=VALUE", "Task label that placement rules can select on."),
       task_rule_flag("spread", "PROPERTY",
                      "Spread the new tasks evenly over the values of this property, such as zone."),
       task_rule_flag("one-per", "PROPERTY",

@@ -45,7 +45,9 @@ struct ReplayResult {
 Result<Scenario> scenario_of(const HistoryHead& head) {
   auto decoded = decode_scenario(head.configuration, head.encoding);
   if (!decoded)
-    return refuse("cannot read the scenario in it; replay it with the version that wrote it");
+    return refuse(
+        "cannot read the scenario in this history; replay the history with the version that wrote "
+        "it");
   Scenario scenario = std::move(*decoded);
   TRY(process_modules().check_policy(scenario.policy.allocator));
   const std::vector<std::string> known = custom_policies();
@@ -54,7 +56,7 @@ Result<Scenario> scenario_of(const HistoryHead& head) {
     if (framework.policy == VolumeChurn::kName) continue;
     if (std::count(known.begin(), known.end(), framework.policy) > 0) continue;
     return refuse("unknown framework policy '" + framework.policy +
-                  "'; replay it with the program that wrote it");
+                  "'; replay the history with the program that wrote it");
   }
   return scenario;
 }
@@ -118,7 +120,8 @@ Result<ReplayResult> rerun_scenario(const ReplayPlan& plan, const Scenario& scen
 const char* known_change(const Scenario& scenario) {
   if (!scenario.slurm) return "";
   return " Since 0.4.0, Slurm's backfilling ignores running jobs on nodes that the waiting job "
-         "cannot use, so a history of 0.3.0 with several partitions can differ.";
+         "cannot use, so a history with several partitions that was written by 0.3.0 can replay "
+         "differently.";
 }
 
 int replay_one(const ReplayPlan& plan, std::string_view bytes) {
@@ -192,7 +195,7 @@ Command replay_command() {
   static const CommandLine kLine = with_authorizer_flag(
       {.command = "replay",
        .argument = "HISTORY",
-       .summary = "Replay the history of a run, and compare the digests.",
+       .summary = "Replay a run's history and compare the digests.",
        .about = "HISTORY is a file written by `meseta run --history`. The exit status is 0 if the "
                 "digests are equal, 1 if --diff found a difference, 2 for invalid input such as a "
                 "damaged history, and 3 if the digests differ.",

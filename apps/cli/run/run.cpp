@@ -31,8 +31,8 @@ Command run_command() {
       {.command = "run",
        .argument = "SCENARIO",
        .summary = "Run a scenario and report the results.",
-       .about = "The exit status is 0 if all goals were met, 1 if a goal was missed or after an "
-                "interruption, 2 for invalid input, and 3 if an invariant was violated.",
+       .about = "The exit status is 0 if all goals were met, 1 if a goal was missed or the run was "
+                "interrupted, 2 for invalid input, and 3 if an invariant was violated.",
        .flags = {
            {.name = "backend",
             .value = "sim|linux",
@@ -44,11 +44,11 @@ Command run_command() {
                     "report it."},
            {.name = "seed",
             .value = "N",
-            .help = "Seed of all random choices.",
+            .help = "Seed for all random choices.",
             .standard = "the scenario's"},
            {.name = "set",
             .value = "PATH=VALUE",
-            .help = "Replace a value of the scenario, such as cluster.rack-a.count=20.",
+            .help = "Override a value in the scenario, such as cluster.rack-a.count=20.",
             .repeatable = true},
            {.name = "out",
             .value = "DIR",
@@ -72,8 +72,8 @@ Command run_command() {
             .help = "Write all events to this file, for `meseta replay`.",
             .standard = "none"},
            {.name = "all-checks",
-            .help = "Watch all invariants of `meseta check`, and require that master, agents and "
-                    "frameworks agree at the end."},
+            .help = "Check all invariants that `meseta check` does, and require that the master, "
+                    "agents and frameworks agree at the end."},
            {.name = "chart", .help = "Draw the chart even if the output is not a terminal."},
        }});
   return {Purpose::Simulate, &kLine, run};

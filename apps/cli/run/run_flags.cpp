@@ -126,7 +126,7 @@ Result<void> check_outputs(const planning::RunPlan& plan, const std::vector<std:
   }
   if (!plan.history) return {};
   if (plan.configuration.size() > kConfigurationMax) {
-    return refuse("--history: the scenario with its traces is too large for a history");
+    return refuse("--history: the scenario and its traces are too large for a history file");
   }
   return check_file("--history", *plan.history);
 }

@@ -104,7 +104,8 @@ Result<void> write_folder(const planning::RunPlan& plan, const std::string& fold
                           const Report& report) {
   const Summary& summary = report.summary;
   planning::RunPage page{summary, report.recorder->recording(), plan.again, {}};
-  if (report.interrupted) page.warnings.emplace_back("The run was interrupted. It is incomplete.");
+  if (report.interrupted)
+    page.warnings.emplace_back("The run was interrupted, so the results are incomplete.");
   for (const std::string& what : plan.left_out) page.warnings.push_back("Left out: " + what);
   auto written = write_files(folder, {{"summary.json", summary_json(summary)},
                                       {"summary.txt", text_of_report(plan, report)},
@@ -112,7 +113,7 @@ Result<void> write_folder(const planning::RunPlan& plan, const std::string& fold
                                       {"waits.csv", waits_csv(summary)},
                                       {"report.html", planning::run_page_html(page)}});
   if (written && summary.waits.size() < summary.waited) {
-    std::fprintf(stderr, "meseta: waits.csv has a random sample: %s of %s waiting tasks\n",
+    std::fprintf(stderr, "meseta: waits.csv contains a random sample: %s of %s waiting tasks\n",
                  with_separators(summary.waits.size()).c_str(),
                  with_separators(summary.waited).c_str());
   }

@@ -99,7 +99,7 @@ int sweep(const Flags& flags) {
       return bad_input(written.error().message);
   }
   if (swept->simulated < plan->runs()) {
-    complain("this process has simulated " + with_separators(swept->simulated) + " of " +
+    complain("this process simulated " + with_separators(swept->simulated) + " of " +
              with_separators(plan->runs()) + " runs, and found the others in " +
              plan->out.value_or(""));
   }
@@ -121,12 +121,11 @@ Command sweep_command() {
       {.command = "sweep",
        .argument = "SCENARIO",
        .summary = "Run a scenario with many values and seeds, and compare the results.",
-       .about =
-           "Each combination of values is a cell, and each cell runs with each seed. With --out, "
-           "the same command continues an interrupted sweep, and several processes share the "
-           "runs, for example those of mpirun or srun.\n\n"
-           "The exit status is 0 even if cells miss goals, 2 for invalid input, and 3 if a run "
-           "crashed or violated an invariant.",
+       .about = "Each combination of values is a cell, and each cell runs with each seed. With "
+                "--out, the same command continues an interrupted sweep, and several processes, "
+                "such as those started by mpirun or srun, can share the runs.\n\n"
+                "The exit status is 0 even if cells miss goals, 2 for invalid input, and 3 if a "
+                "run crashed or violated an invariant.",
        .flags = {
            {.name = "vary",
             .value = "PATH=A,B,C",
@@ -134,16 +133,17 @@ Command sweep_command() {
             .repeatable = true},
            {.name = "seeds",
             .value = "A..B",
-            .help = "Seeds of each cell, or a single one. A sweep has at most 100,000 runs.",
+            .help = "Range of seeds to run for each cell, or a single seed. A sweep has at most "
+                    "100,000 runs.",
             .standard = "1..10, or 1..2 if the first two seeds agree on a replayed log"},
            {.name = "set",
             .value = "PATH=VALUE",
-            .help = "Replace a value of the scenario in all cells.",
+            .help = "Override a value in the scenario for all cells.",
             .repeatable = true},
            {.name = "show",
             .value = "FIGURE",
-            .help =
-                "Figure for the table and the charts, named as in goals: 'waiting.p99 for web'.",
+            .help = "Figure to show in the table and the charts, named as in a goal, such as "
+                    "'waiting.p99 for web'.",
             .repeatable = true,
             .standard = "monthly cost, waiting times and utilization"},
            {.name = "out",

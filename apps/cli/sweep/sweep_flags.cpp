@@ -73,7 +73,7 @@ Result<planning::SweepPlan> plan_sweep(const Flags& flags) {
   if (plan.out) {
     TRY(check_folder("--out", *plan.out));
   } else if (!plan.speaks) {
-    return refuse("several ranks need a shared folder; add --out DIR");
+    return refuse("a sweep with several ranks needs a shared folder; add --out DIR");
   }
   return plan_sweep(std::move(plan), {.set = flags.all("set"), .vary = flags.all("vary")});
 }

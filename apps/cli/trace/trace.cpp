@@ -171,16 +171,16 @@ Command trace_command() {
   static const CommandLine kLine = with_authorizer_flag(
       {.command = "trace",
        .argument = "SCENARIO",
-       .summary = "Describe the jobs in the traces of a scenario.",
-       .about = "If a trace is scaled, shuffled or used as a model, the jobs of one seed are "
-                "compared with the recorded ones. Nothing is simulated.",
+       .summary = "Describe the jobs in a scenario's traces.",
+       .about = "If a trace is scaled, shuffled or used as a model, the jobs generated with one "
+                "seed are compared with the recorded jobs. Nothing is simulated.",
        .flags = {{.name = "seed",
                   .value = "N",
-                  .help = "Seed from which jobs are drawn.",
+                  .help = "Seed for generating the jobs.",
                   .standard = "the scenario's"},
                  {.name = "set",
                   .value = "PATH=VALUE",
-                  .help = "Replace a value of the scenario, such as traces.use=model.",
+                  .help = "Override a value in the scenario, such as traces.use=model.",
                   .repeatable = true},
                  {.name = "json", .help = "Print the figures as one JSON object."}}});
   return {Purpose::Simulate, &kLine, describe_traces};

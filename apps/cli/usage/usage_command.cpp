@@ -95,19 +95,19 @@ Command usage_command() {
       .summary = "Sum the resources that tasks have held, by role and principal.",
       .about =
           "Pass the --usage-dir folder of every master, or files from these folders. `-` is "
-          "standard input. The result says if the record has gaps, and --json lists them.",
+          "standard input. The output says whether the record has gaps, and --json lists them.",
       .flags = {{.name = "from",
                  .value = "TIME",
-                 .help = "Count from this time on: 2030-01-31 in UTC, 2030-01-31T22:00:00+01:00, "
-                         "or 7d for seven days ago.",
+                 .help = "Start of the period, such as 2030-01-31 (in UTC), "
+                         "2030-01-31T22:00:00+01:00, or 7d for seven days ago.",
                  .standard = "the beginning of the record"},
                 {.name = "to",
                  .value = "TIME",
-                 .help = "Count until this time.",
+                 .help = "End of the period.",
                  .standard = "the end of the record"},
                 {.name = "by",
                  .value = "NAME,...",
-                 .help = "Group the tasks by role, principal or framework (its name).",
+                 .help = "Group the tasks by role, principal or framework name (`framework`).",
                  .standard = kUsageGroups},
                 {.name = "json", .help = "Print the sums as one JSON object."},
                 {.name = "csv", .help = "Print the sums as CSV."}}};

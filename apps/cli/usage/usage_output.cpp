@@ -76,13 +76,13 @@ std::string usage_gaps_text(const UsageSums& sums) {
   }
   if (sums.gaps.size() > kShownMax) text += "  --json lists the others.\n";
   if (sums.total.ends_unknown == 0) return text;
-  return text + "The end of " + counted(sums.total.ends_unknown, "task") +
-         " is unknown. Each counts until it was last seen.\n";
+  return text + "The end time of " + counted(sums.total.ends_unknown, "task") +
+         " is unknown. Each is counted up to the time it was last seen.\n";
 }
 
 std::string usage_executors_text(const UsageSum& total) {
   if (total.with_executor == 0) return "";
-  return "\nThe sums leave out the resources of the executors of " +
+  return "\nThe sums do not include the executor resources of " +
          counted(total.with_executor, "task") + ".\n";
 }
 

@@ -72,7 +72,7 @@ TEST(Check, JudgesGoalsOnPresentTasksAfterTheFaultsAndNamesTheOthers) {
   EXPECT_EQ(ran.status, 0) << ran.out << ran.err;
   EXPECT_NE(ran.out.find(R"(goals:
   tasks.running == 4 for web: judged after the faults healed
-  tasks.lost == 0: not judged, because faults can change this figure permanently
+  tasks.lost == 0: not judged, because faults can permanently change the value that it measures
   tasks.pending == 9 from 1m: not judged, because it covers only part of the run
 )"),
             std::string::npos)

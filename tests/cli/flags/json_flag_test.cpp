@@ -68,14 +68,14 @@ TEST(JsonFlag, AMissingFileIsNamedUnlessItMayBeASecret) {
   EXPECT_EQ(refused("credentials", "file:///no/such.json").substr(0, 41),
             "--credentials: cannot read /no/such.json:");
   EXPECT_EQ(refused("credentials", "alice:wonderland"),
-            "--credentials: neither JSON nor a file that can be read");
+            "--credentials: the value is neither JSON nor a readable file");
 }
 
 TEST(JsonFlag, ErrorsDoNotQuoteSecrets) {
   EXPECT_EQ(refused("credential", "{\"secret\": wonderland}"),
             "--credential: column 12: invalid value");
   EXPECT_EQ(refused("credential", "{\"wonderland\": 1, \"wonderland\": 2}"),
-            "--credential: column 19: a field is listed twice; expected it once");
+            "--credential: column 19: a field is listed twice");
   const Scratch scratch;
   const std::string path = scratch.write("old.txt", "alice wonderland\n");
   EXPECT_EQ(refused("credentials", path),
@@ -91,8 +91,7 @@ TEST(JsonFlag, FilesAreReadInTheEncodingsOfEditors) {
     EXPECT_EQ(json->text, "{}");
   }
   const std::string path = scratch.write("acls.json", "{\"B\xFCro\": 1}");
-  EXPECT_EQ(refused("acls", path),
-            "--acls: " + path + ":1:4: the text is not encoded in UTF-8; expected UTF-8");
+  EXPECT_EQ(refused("acls", path), "--acls: " + path + ":1:4: the text is not valid UTF-8");
 }
 
 }  // namespace

@@ -197,7 +197,8 @@ std::vector<Flag> rights_flags() {
        .help =
            "Refuse all of the account's tasks except services and jobs in the private network."},
       {.name = "privileged",
-       .help = "Let the account's tasks ask for anything, and so become root on the agents."},
+       .help = "Let the account's tasks request any privilege, which lets them become root on the "
+               "agents."},
       {.name = "admin", .help = "Allow everything."},
       {.name = "viewer", .help = "Read state, but not logs or files."},
       {.name = "metrics", .help = "Read only the metrics of masters and agents."}};
@@ -216,15 +217,16 @@ std::vector<Command> account_commands() {
               {.command = "account add",
                .argument = "NAME",
                .summary = "Add an account, and print a token for `meseta login`.",
-               .about =
-                   "If the account exists, these rights replace its current ones, and it keeps its "
-                   "logins and its limit. It cannot gain or lose --admin, --viewer or --metrics.",
+               .about = "If the account exists, these rights replace its current ones, but its "
+                        "logins and its limit are kept. An existing account cannot gain or lose "
+                        "--admin, --viewer or --metrics.",
                .flags = rights_flags()}),
           command_of<limit_account>(
               {.command = "account limit",
                .argument = "NAME",
-               .summary = "Limit what a team can run and reserve, in all roles together.",
-               .about = "Resources that are not named keep their limits. No task is ended.",
+               .summary = "Limit what a team can run and reserve, across all roles.",
+               .about = "Limits for resources that you do not list are unchanged. Running tasks "
+                        "are not killed.",
                .flags = {{.name = "resources",
                           .value = "AMOUNTS",
                           .help = "Limits such as 'cpus:8;mem:16384;gpus:none', or none. mem and "
@@ -237,8 +239,8 @@ std::vector<Command> account_commands() {
               {.command = "account revoke",
                .argument = "ID",
                .summary = "Revoke a login, or a token and all logins created with it.",
-               .about = "Their connections are closed. `meseta account` lists the ids. Machines "
-                        "that joined with a revoked token stay in the cluster."}),
+               .about = "The connections of revoked logins are closed. `meseta account` lists the "
+                        "ids. Machines that joined with a revoked token stay in the cluster."}),
           command_of<remove_account>({.command = "account remove",
                                       .argument = "NAME",
                                       .summary = "Remove an account with its logins and tokens."})};

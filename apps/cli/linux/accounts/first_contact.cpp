@@ -26,15 +26,15 @@ Result<FirstContact> contact_master(const std::string& address, const std::strin
   simdjson::dom::parser parser;
   Json page;
   if (answer->status != 200 || parser.parse(answer->body).get(page) != simdjson::SUCCESS)
-    return refuse(address + ": it is not a master that was set up with `meseta init`");
+    return refuse(address + " is not a master that was set up with `meseta init`");
   // Keep only the first certificate. The fingerprint covers only that certificate, but any
   // certificate appended to it would be trusted too.
   const auto authority = accounts::first_certificate(text_in(page, "certificate"));
   if (!authority || accounts::fingerprint_of(*authority).value_or("") != fingerprint)
-    return refuse(address + ": it belongs to another cluster");
+    return refuse(address + " belongs to another cluster");
   const auto store = accounts::store_named(text_in(page, "store"));
   const std::int64_t time = integer_in(page, "time").value_or(0);
-  if (!store || time <= 0) return refuse(address + ": it runs a newer release");
+  if (!store || time <= 0) return refuse(address + " runs a newer release");
   return FirstContact{address,
                       *authority,
                       *store,

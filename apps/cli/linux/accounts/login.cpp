@@ -23,7 +23,8 @@ Result<std::string> login_named(const std::string& name) {
     if (login_name(login).starts_with(name + "@")) found.push_back(login);
   }
   if (found.size() == 1) return found.front();
-  return refuse("expected a token, or the name of one login that `meseta login` lists");
+  return refuse(
+      "expected a token, or the name of exactly one of the logins listed by `meseta login`");
 }
 
 std::string logins_table() {

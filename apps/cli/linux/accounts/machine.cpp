@@ -71,20 +71,20 @@ std::vector<Command> machine_commands() {
       command_of<show_machines>({.command = "machine",
                                  .summary = "List the machines that have joined.",
                                  .flags = {json_flag()}}),
-      command_of<make_machine_token>({.command = "machine token",
-                                      .argument = "KIND",
-                                      .argument_optional = true,
-                                      .summary = "Print a token for `meseta join`.",
-                                      .about = "KIND is agent, which is the default, or master. A "
-                                               "token for a master works only once.",
-                                      .flags = token_flags("any number of agents, or one master")}),
+      command_of<make_machine_token>(
+          {.command = "machine token",
+           .argument = "KIND",
+           .argument_optional = true,
+           .summary = "Print a token for `meseta join`.",
+           .about = "KIND is agent (the default) or master. A token for a master works only once.",
+           .flags = token_flags("any number of agents, or one master")}),
       command_of<remove_machine>(
           {.command = "machine remove",
            .argument = "NAME",
            .summary = "Remove a machine that is dead or must be locked out.",
-           .about = "It revokes the machine's secret, marks its agent gone, and removes its etcd "
-                    "member. It first lists the data on the machine. If the machine still works, "
-                    "run `meseta leave` on it instead.",
+           .about = "The command lists the data on the machine, then revokes the machine's secret, "
+                    "marks its agent as gone, and removes its etcd member. If the machine still "
+                    "works, run `meseta leave` on it instead.",
            .flags = {yes_flag("machine remove")}})};
 }
 

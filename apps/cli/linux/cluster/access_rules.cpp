@@ -114,12 +114,13 @@ std::vector<Command> access_commands() {
       command_of<list_acls>({.command = "acls",
                              .summary = "Show or change the master's access control lists.",
                              .flags = {json_flag()}}),
-      command_of<set_acls>({.command = "acls set",
-                            .argument = "FILE",
-                            .summary = "Replace all ACLs of the masters.",
-                            .about = "FILE is a JSON file or JSON text, in the format of the "
-                                     "master's --acls. The new ACLs apply until that flag changes. "
-                                     "Only a principal in the master's --acl-admins may do this."}),
+      command_of<set_acls>(
+          {.command = "acls set",
+           .argument = "FILE",
+           .summary = "Replace all ACLs of the masters.",
+           .about = "FILE is a JSON file or JSON text, in the format of the master's --acls. The "
+                    "new ACLs apply until that flag changes. Only a principal listed in the "
+                    "master's --acl-admins may do this."}),
       command_of<list_rate_limits>({.command = "rate-limits",
                                     .summary = "Show or change the rate limits of frameworks.",
                                     .flags = {json_flag()}}),

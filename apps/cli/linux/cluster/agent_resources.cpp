@@ -78,8 +78,7 @@ Result<ChosenAgents> chosen_agents(MasterQuery& master, const Flags& flags) {
 }
 
 std::string KnownVolume::title() const {
-  return "volume " + id() + " of the role " + std::string(resource.role()) + " on " +
-         agent.hostname;
+  return "volume " + id() + " of role " + std::string(resource.role()) + " on " + agent.hostname;
 }
 
 Result<std::vector<KnownVolume>> volumes_on(const KnownAgent& agent) {
@@ -117,8 +116,8 @@ Result<KnownVolume> find_volume(MasterQuery& master, const Flags& flags, const s
   TRY(found);
   if (found->size() == 1) return found->front();
   if (found->empty()) {
-    return refuse("unknown volume '" + id + "'" + (role.empty() ? "" : " of the role " + role) +
-                  "; " + (agents->absent > 0 ? agents->absent_text() : "see `meseta volumes`"));
+    return refuse("unknown volume '" + id + "'" + (role.empty() ? "" : " of role " + role) + "; " +
+                  (agents->absent > 0 ? agents->absent_text() : "see `meseta volumes`"));
   }
   return refuse(std::to_string(found->size()) + " volumes have the name '" + id +
                 "'; choose one with --role and --agent; see `meseta volumes`");

@@ -36,7 +36,7 @@ struct KnownVolume {
   bool in_use = false;
 
   [[nodiscard]] std::string id() const { return resource.disk->persistence_id.str(); }
-  // Returns a description for messages, such as `volume db of the role shop on node-1`.
+  // Returns a description for messages, such as `volume db of role shop on node-1`.
   [[nodiscard]] std::string title() const;
 };
 

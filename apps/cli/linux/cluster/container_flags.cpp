@@ -127,7 +127,7 @@ Result<void> read_placement_flags(const Flags& flags, api::ClientTask& task) {
                                  "a name and a path such as db:data, optionally followed by :ro");
     TRY(named);
     if (!flags.has("role"))
-      return refuse("--persistent-volume needs --role with the volume's role");
+      return refuse("--persistent-volume needs --role, set to the volume's role");
     const auto volume = find_volume(*master, flags, named->path);
     TRY(volume);
     if (!task.agent.empty() && task.agent != volume->agent.id) {

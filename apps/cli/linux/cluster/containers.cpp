@@ -48,7 +48,8 @@ struct ContainerQuery {
     }
     const std::string& body = answer->body;
     if (answer->status == 404) {
-      return refuse("--agent: there is no page " + path + "; expected the address of an agent");
+      return refuse("--agent: the server has no endpoint " + path +
+                    "; expected the address of an agent");
     }
     if (answer->status != 200) {
       return refuse("the agent responded with status " + std::to_string(answer->status) + ": " +

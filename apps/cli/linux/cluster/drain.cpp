@@ -110,7 +110,7 @@ Result<int> drain(MasterQuery& master, const Flags& flags) {
   if (flags.has("max-grace-period") && !flags.has("force") &&
       !effects.protected_service().empty()) {
     return refuse("--max-grace-period could take " + effects.protected_service() +
-                  " below its at_least; leave it out, or add --force");
+                  " below its at_least setting; omit the flag, or add --force");
   }
   if (gone) {
     TRY(guard_loss("drain", flags,
@@ -168,17 +168,19 @@ std::vector<Command> drain_commands() {
            .argument = "AGENT",
            .summary = "Stop offering an agent, and kill its tasks.",
            .about = "AGENT is an id or a hostname. The command waits until the tasks have ended "
-                    "and their frameworks have acknowledged that. Instances of a namespace first "
-                    "get time to move. The exit status is 1 if a service's at_least prevents an "
-                    "instance from stopping. `meseta reactivate` undoes the drain.",
+                    "and their frameworks have acknowledged that. Service instances in a namespace "
+                    "are first given time to move. The exit status is 1 if a service's at_least "
+                    "prevents an instance from stopping. `meseta reactivate` undoes the drain.",
            .flags = {{.name = "max-grace-period",
                       .value = std::string(kDuration),
-                      .help = "Longest time for a task to end by itself, and before that for an "
-                              "instance of a namespace to move. 0s kills all tasks immediately.",
+                      .help = "Maximum time that a task is given to exit on its own. It also "
+                              "limits the time that a service instance in a namespace is given to "
+                              "move beforehand. 0s kills all tasks immediately.",
                       .range = "0s to 7d",
                       .standard =
                           "each task's grace period, and the master's --services-drain-timeout"},
-                     {.name = "force", .help = "Drain even if services drop below their at_least."},
+                     {.name = "force",
+                      .help = "Drain even if services drop below their at_least setting."},
                      {.name = "move-data",
                       .help = "First move the data of services to other agents, as `meseta data "
                               "move` does. --detach and --timeout do not apply to this step."},
@@ -189,7 +191,8 @@ std::vector<Command> drain_commands() {
                      {.name = "detach", .help = "Do not wait."},
                      {.name = "timeout",
                       .value = std::string(kDuration),
-                      .help = "Time to wait. Then the command fails, but draining continues.",
+                      .help = "Time to wait for the drain. After that, the command fails, but "
+                              "draining continues.",
                       .range = "1s to 7d",
                       .standard = kDrainTimeout}}}),
       command_of<deactivate>({.command = "deactivate",

@@ -98,7 +98,8 @@ int print_events(const Flags& flags) {
     if (!record && !begun) return bad_input("no events from the master: " + record.error().message);
     begun = record.has_value();
     if (!record) {
-      complain("warning: " + record.error().message + "; subscribing again, events may be missed");
+      complain("warning: " + record.error().message +
+               "; resubscribing, so some events may be missed");
       resubscribe(*master, flags.has("json")).swap(stream);
       continue;
     }
@@ -118,7 +119,7 @@ int print_events(const Flags& flags) {
 Command events_command() {
   static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "events",
-       .summary = "Print changes of tasks, agents and frameworks until Ctrl-C.",
+       .summary = "Print changes to tasks, agents and frameworks until Ctrl-C.",
        .about = "Each event is one line. If the leader stops, the command looks for a new leader "
                 "for up to a minute, and starts again with a SUBSCRIBED event. With --json, that "
                 "event contains the whole state."});

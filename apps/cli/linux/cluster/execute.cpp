@@ -40,9 +40,10 @@ const CommandLine kExecuteLine{
     .command = "execute",
     .summary = "Run one task and print its output.",
     .about =
-        "Without --master or a login the task runs in a cluster of its own on this machine, which "
-        "ends with the task. Ctrl-C kills the task. Otherwise the exit status is the task's exit "
-        "status, or 128 plus the number of the signal that ended it, or 75 if it was preempted.",
+        "Without --master or a login, the task runs in a temporary cluster on this machine, which "
+        "stops when the task ends. Ctrl-C kills the task. Otherwise the exit status is the task's "
+        "exit status, or 128 plus the number of the signal that ended it, or 75 if it was "
+        "preempted.",
     .flags = {
         {.name = "command", .value = "LINE", .help = "Command to run in a shell."},
         {.name = "task",
@@ -107,21 +108,21 @@ const CommandLine kExecuteLine{
          .standard = "*"},
         {.name = "priority",
          .value = "N",
-         .help = "Priority of the task. A master with --preemption ends tasks of lower priority to "
-                 "make room for it.",
+         .help = "Priority of the task. A master with --preemption preempts lower-priority tasks "
+                 "to free resources for it.",
          .range = "-1000000000 to 1000000000",
          .standard = "the role's priority"},
         {.name = "checkpoint", .help = "Keep the task running while its agent restarts."},
         {.name = "failover-timeout",
          .value = std::string(kDuration),
-         .help = "Time to reconnect if the connection to the master is lost. Then the task is "
-                 "killed.",
+         .help = "Time allowed for reconnecting if the connection to the master is lost. After "
+                 "that, the task is killed.",
          .range = "0s to 7d",
          .standard = "1m"},
         {.name = "master",
          .value = "HOST:PORT",
          .help = kMasterFlagHelp,
-         .standard = "the login's, or a cluster of its own"},
+         .standard = "the current login's masters, or a temporary cluster"},
         MasterQuery::timeout_flag()}};
 
 sigset_t termination_signals() {

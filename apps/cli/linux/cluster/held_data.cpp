@@ -77,7 +77,7 @@ Result<std::vector<HeldData>> data_on(const MasterQuery& master, const KnownAgen
 
 Loss loss_of_agent(const MasterQuery& master, const KnownAgent& agent, const std::string& action,
                    bool moves_data) {
-  Loss loss{.action = action, .consequence = "takes out of the cluster"};
+  Loss loss{.action = action, .consequence = "takes the following out of the cluster"};
   if (!list_in(agent.entry, "used_resources_full").empty())
     loss.other_items.push_back("the tasks that run on " + agent.hostname);
   const auto held = data_on(master, agent);

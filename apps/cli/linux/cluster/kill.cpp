@@ -9,14 +9,14 @@ namespace meseta::cli {
 
 namespace {
 
-const CommandLine kKillLine{
-    .command = "kill",
-    .argument = "TASK",
-    .summary = "Kill a task.",
-    .about =
-        "The task gets the grace period from its kill policy to exit. Its framework gets a status "
-        "update. If several frameworks run a task with this id, --framework must name one.",
-    .flags = {framework_flag()}};
+const CommandLine kKillLine{.command = "kill",
+                            .argument = "TASK",
+                            .summary = "Kill a task.",
+                            .about =
+                                "The task has the grace period in its kill policy to exit, and its "
+                                "framework receives a status update. If several frameworks run a "
+                                "task with this id, select one with --framework.",
+                            .flags = {framework_flag()}};
 
 // Returns the id of the framework that runs a task with the id `name`, or an empty string if no
 // framework does. Fails if several frameworks do.

@@ -49,7 +49,7 @@ ErrorOr<KnownTask> find_task(MasterQuery& master, const std::string& name,
   const Json task = tasks.front();
   const std::string state = text_in(task, "state");
   if (state == "TASK_UNREACHABLE")
-    return refuse("the agent of the task '" + name + "' is unreachable; see `meseta agents`");
+    return refuse("the agent running task '" + name + "' is unreachable; see `meseta agents`");
   const std::string executor = text_in(task, "executor_id");
   return KnownTask{.framework = text_in(task, "framework_id"),
                    .executor = executor.empty() ? name : executor,

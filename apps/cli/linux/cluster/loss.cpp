@@ -41,7 +41,7 @@ GuardAnswer answer_to(const Loss& loss, Effect effect, Consent consent) {
     return {GuardAnswer::Kind::Ask, notice_of(loss, true), loss.action + "?"};
   const std::string flags = loss.missing_flag.empty() ? "--yes" : loss.missing_flag + " or --yes";
   return {GuardAnswer::Kind::Refuse, notice_of(loss, true),
-          loss.action + "? Nothing was changed; to confirm it, add " + flags};
+          loss.action + "? Nothing was changed; to confirm, add " + flags};
 }
 
 }  // namespace meseta::cli

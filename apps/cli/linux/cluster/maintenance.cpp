@@ -202,14 +202,14 @@ Result<std::string> schedule_machines(MasterQuery& master, const Flags& flags) {
   }
   split->other_windows.push_back(window_json(split->named, *time));
   TRY(replace_schedule(master, split->other_windows));
-  return report_line("Scheduled the maintenance of " + flags.argument());
+  return report_line("Scheduled maintenance for " + flags.argument());
 }
 
 Result<std::string> cancel_machines(MasterQuery& master, const Flags& flags) {
   const auto split = scheduled_machines(master, flags);
   TRY(split);
   TRY(replace_schedule(master, split->other_windows));
-  return report_line("Cancelled the maintenance of " + flags.argument());
+  return report_line("Cancelled maintenance for " + flags.argument());
 }
 
 Result<void> change_machines(MasterQuery& master, const Flags& flags, const std::string& call) {
@@ -261,7 +261,7 @@ Result<MovedInstances> move_instances(MasterQuery& master, const std::set<std::s
   }
   if (std::string why = effects.wait_reason(true); !why.empty()) return MovedInstances{{}, why};
   return refuse("instances are still moving after " + print_duration(timeout.ns) +
-                "; see `meseta ps`, or end them with --force. Their agents are drained until "
+                "; see `meseta ps`, or end them with --force. Their agents stay drained until "
                 "`meseta reactivate`");
 }
 
@@ -284,12 +284,12 @@ Result<int> take_down(MasterQuery& master, const Flags& flags) {
   }
   TRY(started);
   effects.warn_of_degraded();
-  return print_out(report_line("Started the maintenance of " + flags.argument()), Met);
+  return print_out(report_line("Started maintenance on " + flags.argument()), Met);
 }
 
 Result<std::string> bring_up(MasterQuery& master, const Flags& flags) {
   TRY(change_machines(master, flags, "STOP_MAINTENANCE"));
-  return report_line("Ended the maintenance of " + flags.argument());
+  return report_line("Ended maintenance on " + flags.argument());
 }
 
 CommandLine machines_line(const std::string& verb, std::string summary,
@@ -308,7 +308,7 @@ CommandLine machines_line(const std::string& verb, std::string summary,
 std::vector<Command> maintenance_commands() {
   return {
       command_of<list_maintenance>({.command = "maintenance",
-                                    .summary = "Show or change the maintenance of machines.",
+                                    .summary = "Show or change the maintenance schedule.",
                                     .flags = {json_flag()}}),
       command_of<schedule_machines>(
           machines_line("schedule", "Tell frameworks when machines will be unavailable.",
@@ -325,11 +325,12 @@ std::vector<Command> maintenance_commands() {
       command_of<cancel_machines>(machines_line("cancel", "Remove machines from the schedule.")),
       command_with_status<take_down>(machines_line(
           "down", "Shut down the agents of scheduled machines, with their tasks.",
-          {{.name = "force", .help = "Skip draining the agents that run instances of a namespace."},
+          {{.name = "force",
+            .help = "Skip draining the agents that run service instances in a namespace."},
            {.name = "timeout",
             .value = std::string(kDuration),
-            .help = "Time to wait for instances to move. Then the command fails, but draining "
-                    "continues.",
+            .help = "Time to wait for instances to move. After that, the command fails, but "
+                    "draining continues.",
             .range = "1s to 7d",
             .standard = kDrainTimeout}})),
       command_of<bring_up>(machines_line("up", "Let agents on these machines register again."))};

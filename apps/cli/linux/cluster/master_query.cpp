@@ -148,7 +148,7 @@ HttpRequest operator_call(const std::string& type, const std::string& content = 
 
 }  // namespace
 
-Flag json_flag() { return {.name = "json", .help = "Print the answer as JSON."}; }
+Flag json_flag() { return {.name = "json", .help = "Print the response as JSON."}; }
 
 Flag request_timeout_flag(const std::string& help) {
   return {.name = "request-timeout",
@@ -164,8 +164,8 @@ Result<Duration> request_timeout(const Flags& flags) {
 
 Flag MasterQuery::timeout_flag() {
   return request_timeout_flag(
-      "Time to wait for an unresponsive master, and for an election. It can be set wherever "
-      "--master can.");
+      "Time to wait for an unresponsive master, and for an election. It can also be set in the "
+      "environment or in the --config file.");
 }
 
 CommandLine MasterQuery::with_connection_flags(CommandLine line) {
@@ -279,7 +279,7 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
     // Do not retry even after status 503. A master that loses its leadership also answers with 503,
     // and it may already have stored the change.
     if (leader && repeat == Repeat::Never) {
-      return refuse(error + "; the change may have been applied, so check before you repeat it");
+      return refuse(error + "; the change may have been applied, so check before you retry");
     }
     if (kind == ErrorKind::TooLarge) return refuse(error);
     if (!miss.electing) {
@@ -305,9 +305,9 @@ Result<Json> MasterQuery::fetch(const HttpRequest& request) {
 Result<Json> MasterQuery::parse_body(const std::string& path) {
   Json page;
   const simdjson::error_code error = parser_.parse(body_).get(page);
-  if (error == simdjson::MEMALLOC) return refuse("not enough memory for the answer to " + path);
+  if (error == simdjson::MEMALLOC) return refuse("not enough memory for the response from " + path);
   if (error != simdjson::SUCCESS) {
-    return refuse("the answer to " + path + " is not JSON; expected the address of a master");
+    return refuse("the response from " + path + " is not JSON; expected the address of a master");
   }
   return page;
 }
@@ -430,8 +430,7 @@ Result<HttpClient> MasterQuery::agent(const std::string& id) {
   const auto page = get("/slaves", "slave_id=" + percent_encoded(id));
   TRY(page);
   const std::vector<Json> agents = list_in(*page, "slaves");
-  if (agents.empty())
-    return refuse("the agent " + id + " of this task is not connected to the master");
+  if (agents.empty()) return refuse("this task's agent " + id + " is not connected to the master");
   return agent_in(agents.front());
 }
 

@@ -23,8 +23,7 @@ constexpr std::chrono::seconds kOtherMastersTimeout(1);
 Result<std::string> masters_known_to(const HttpClient& master, const std::string& address) {
   const auto answer = master.ask({.method = "GET", .path = "/masters"});
   TRY(answer);
-  if (answer->status == 404)
-    return refuse(address + ": it is not a master, or it runs an older release");
+  if (answer->status == 404) return refuse(address + " is not a master, or runs an older release");
   if (answer->status != 200) {
     return refuse(address + ": " + answer->body.substr(0, answer->body.find('\n')) +
                   (answer->status == 401 ? "; check --credential" : ""));
@@ -101,7 +100,7 @@ std::string notes_on_master(Json master) {
   std::vector<std::string> notes;
   if (is_set(master, "certificate_ended")) notes.emplace_back("its certificate has expired");
   if (const std::int64_t agents = integer_in(master, "agents_asking").value_or(0); agents > 0) {
-    notes.push_back("agents that ask it for the leader: " + std::to_string(agents));
+    notes.push_back("agents asking it for the leader: " + std::to_string(agents));
   }
   if (const std::string why = text_in(master, "obstacle"); !why.empty()) {
     notes.push_back((is_set(master, "can_write") ? "" : "cannot write: ") + why);
@@ -133,7 +132,7 @@ int list_masters(const Flags& flags) {
 Command masters_command() {
   static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "masters",
-       .summary = "List masters with role and version, or say why there is no leader."});
+       .summary = "List masters with role and version, or show why there is no leader."});
   return {Purpose::Inspect, &kLine, list_masters};
 }
 

@@ -56,14 +56,14 @@ std::string loan_text(Json quota, std::string_view key) {
 // Returns a line that explains why a role with `lend` is not lending at the moment, or an empty
 // string if its lending is neither off nor paused.
 std::string lending_note(Json quota) {
-  const std::string begin = "The role " + text_in(quota, "role") + " lends nothing more ";
+  const std::string begin = "The role " + text_in(quota, "role") + " makes no new loans ";
   const std::string state = text_in(quota, "lending");
-  if (state == "off") return report_line(begin + "until the masters have --preemption.");
+  if (state == "off") return report_line(begin + "until the masters run with --preemption.");
   if (state != "paused") return {};
   std::vector<std::string> names;
   for (const Json one : list_in(quota, "lending_paused_by"))
     names.push_back("'" + text_in(one, "name") + "'");
-  return report_line(begin + "while a framework takes offers without a demand" +
+  return report_line(begin + "while a framework receives offers without declaring a demand" +
                      (names.empty() ? "" : ": ") + join_texts(names, ", ") + ".");
 }
 
@@ -252,7 +252,7 @@ Result<std::string> set_quota(MasterQuery& master, const Flags& flags) {
         "missing quota; expected --guarantee, --limit, --lend, --priority or --priority-max");
   }
   TRY(change_quota(master, flags, *settings));
-  return report_line("Set the quota of the role " + flags.argument());
+  return report_line("Set the quota for role " + flags.argument());
 }
 
 Result<std::string> remove_quota(MasterQuery& master, const Flags& flags) {
@@ -262,7 +262,7 @@ Result<std::string> remove_quota(MasterQuery& master, const Flags& flags) {
   TRY(had_quota);
   if (!*had_quota)
     return refuse("the role '" + flags.argument() + "' has no quota; see `meseta quota`");
-  return report_line("Removed the quota of the role " + flags.argument());
+  return report_line("Removed the quota for role " + flags.argument());
 }
 
 Flag quota_flag(const std::string& name, const std::string& help) {
@@ -281,17 +281,16 @@ Flag role_priority_flag(const std::string& name, const std::string& help) {
 
 std::vector<Command> quota_commands() {
   return {
-      command_of<list_quotas>(
-          {.command = "quota",
-           .summary = "Show or change guarantees, limits and priorities of roles.",
-           .flags = {json_flag()}}),
+      command_of<list_quotas>({.command = "quota",
+                               .summary = "Show or change role guarantees, limits and priorities.",
+                               .flags = {json_flag()}}),
       command_of<set_quota>(
           {.command = "quota set",
            .argument = "ROLE",
-           .summary = "Set the guarantee, the limit or the priorities of a role.",
+           .summary = "Set a role's guarantee, limit or priorities.",
            .about = "The settings also cover the roles below this role. Settings that you do not "
-                    "specify are unchanged. Only masters with --preemption end tasks to take back "
-                    "a loan or to enforce a priority.",
+                    "specify are unchanged. Only masters with --preemption preempt tasks to "
+                    "reclaim lent resources or to enforce a priority.",
            .flags =
                {quota_flag("guarantee", "Resources to keep free for the role"),
                 quota_flag("limit", "Maximum resources that the role may consume"),
@@ -306,10 +305,9 @@ std::vector<Command> quota_commands() {
                 {.name = "force",
                  .help = "Allow a guarantee above the size of the cluster, and a limit "
                          "below what the role consumes."}}}),
-      command_of<remove_quota>(
-          {.command = "quota remove",
-           .argument = "ROLE",
-           .summary = "Remove the guarantee, the limit and the priorities of a role."})};
+      command_of<remove_quota>({.command = "quota remove",
+                                .argument = "ROLE",
+                                .summary = "Remove a role's guarantee, limit and priorities."})};
 }
 
 }  // namespace meseta::cli

@@ -12,7 +12,7 @@ namespace meseta::cli {
 Flag interval_flag() {
   return {.name = "interval",
           .value = std::string(kDuration),
-          .help = "Time between two samples.",
+          .help = "Interval between samples.",
           .range = "100ms to 1h",
           .standard = "1s"};
 }

@@ -117,7 +117,7 @@ std::vector<Command> reservation_commands() {
           command_of<reserve>(
               {.command = "reserve",
                .argument = "AGENT",
-               .summary = "Reserve resources of an agent for a role.",
+               .summary = "Reserve resources on an agent for a role.",
                .about = "AGENT is an id or a hostname. The resources must be unused. They are "
                         "added to the role's existing reservation on the agent.",
                .flags = reservation_flags("")}),
@@ -126,7 +126,7 @@ std::vector<Command> reservation_commands() {
                .argument = "AGENT",
                .summary = "Undo a reservation.",
                .about = "AGENT is an id or a hostname. The resources must be unused. Persistent "
-                        "volumes and the reservations in the agent's flags stay.",
+                        "volumes, and reservations made by the agent's flags, are kept.",
                .flags = reservation_flags("everything reserved for the role")})};
 }
 

@@ -33,7 +33,7 @@ constexpr Duration kExitStatusWait = seconds(15);
 constexpr Duration kExecutorWait = seconds(30);
 constexpr Duration kTeardownWait = seconds(10);
 
-constexpr const char* kNoPreemptionText = "no task is preempted for this one: ";
+constexpr const char* kNoPreemptionText = "this task will not preempt other tasks: ";
 
 // Returns the exit status that the message of the task's final status update describes. No other
 // field of the update says how the task ended.
@@ -96,7 +96,7 @@ Result<void> SingleTask::check_progress() const {
 
 void SingleTask::report_waiting() const {
   if (launched_ || interrupt_signal_ != 0) return;
-  std::string latest = too_small_offer_.empty() ? "" : "; the latest had " + too_small_offer_;
+  std::string latest = too_small_offer_.empty() ? "" : "; the latest offer had " + too_small_offer_;
   if (has_demand_)
     latest = "; see `meseta why --framework " + without_controls(framework_.id()) + "`";
   // Ask the master for the reason. Only the master knows what prevents offers or makes them

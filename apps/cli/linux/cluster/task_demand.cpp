@@ -14,7 +14,7 @@ Result<ConstraintGroup> only_on_agent(const std::string& id, MasterQuery& master
   const auto page = page_of_agents(masters, id);
   TRY(page);
   const std::vector<KnownAgent> agents = agents_named(*page, id);
-  if (agents.empty()) return refuse("the master does not know its agent");
+  if (agents.empty()) return refuse("the master does not know the task's agent");
   const std::string hostname = agents.front().hostname;
   const auto others = page_of_agents(masters, hostname);
   TRY(others);

@@ -47,7 +47,7 @@ Result<TaskOutput::Part> TaskOutput::read(File file, const std::string& range) c
   const JsonValue* const data = answer ? answer->find("data") : nullptr;
   const JsonValue* const offset = answer ? answer->find("offset") : nullptr;
   if (data == nullptr || offset == nullptr)
-    return refuse("invalid answer from the agent: no data or offset");
+    return refuse("invalid response from the agent: no data or offset");
   const auto number = [](const JsonValue& value) {
     return std::clamp<std::int64_t>(std::strtoll(value.text.c_str(), nullptr, 10), 0, INT64_MAX);
   };

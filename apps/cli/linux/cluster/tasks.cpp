@@ -120,7 +120,7 @@ int tasks(const Flags& flags) {
 Command tasks_command() {
   static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "tasks",
-       .summary = "List tasks, the newest first.",
+       .summary = "List tasks, newest first.",
        .flags = {
            {.name = "all", .help = "Include ended tasks, as --json always does."},
            {.name = "limit",

@@ -44,12 +44,12 @@ Result<std::string> tear_down(MasterQuery& master, const Flags& flags) {
 }  // namespace
 
 Command teardown_command() {
-  return command_of<tear_down>(
-      {.command = "teardown",
-       .argument = "FRAMEWORK",
-       .summary = "Remove a framework, and kill all its tasks.",
-       .about = "FRAMEWORK is an id or a name. Masters refuse this id while they remember it.",
-       .flags = {yes_flag("teardown")}});
+  return command_of<tear_down>({.command = "teardown",
+                                .argument = "FRAMEWORK",
+                                .summary = "Remove a framework, and kill all its tasks.",
+                                .about = "FRAMEWORK is an id or a name. The masters reject the "
+                                         "framework's id for as long as they remember it.",
+                                .flags = {yes_flag("teardown")}});
 }
 
 }  // namespace meseta::cli

@@ -105,10 +105,10 @@ Command top_command() {
   static const CommandLine kLine = MasterQuery::with_query_flags(
       {.command = "top",
        .summary = "Show the busiest frameworks and agents, or services.",
-       .about = "The amounts are those allocated to tasks; --services and `meseta containers` show "
-                "measured ones. SHARE is the largest allocated fraction of any resource, relative "
-                "to the cluster's total for a framework and to the agent's total for an agent. On "
-                "a terminal the tables are refreshed until Ctrl-C.",
+       .about = "The amounts are what is allocated to tasks; --services and `meseta containers` "
+                "show measured usage. SHARE is the largest allocated fraction of any resource, "
+                "relative to the cluster's total for a framework and to the agent's total for an "
+                "agent. On a terminal the tables are refreshed until Ctrl-C.",
        .flags = {
            {.name = "services", .help = "Rank services and jobs by CPU usage, and then by memory."},
            interval_flag(),

@@ -26,9 +26,9 @@ Result<std::vector<ServiceUse>> ask_for_use(MasterQuery& master, const std::stri
   const bool lacks_route =
       master.status() == 400 ||
       (master.status() == 404 && query.find("namespace=") == std::string::npos);
-  return refuse(lacks_route
-                    ? "the master does not measure services; it needs a later version of Meseta"
-                    : answer.error().message);
+  return refuse(lacks_route ? "the master does not measure the resource usage of services; this "
+                              "requires a newer version of Meseta"
+                            : answer.error().message);
 }
 
 void add_use_headings(std::vector<std::string>& row) {

@@ -126,8 +126,8 @@ Result<std::pair<KnownAgent, Resource>> place_for(const NewVolume& wanted,
   if (best && best->second.scalar >= wanted.size) return *best;
   return refuse("no active agent has " + volume_size_text(wanted.size) + " of unused disk" +
                 (wanted.root.empty() ? "" : " at " + wanted.root) + " for the role " + wanted.role +
-                (best ? "; the most is " + volume_size_text(best->second.scalar) + " on " +
-                            best->first.hostname
+                (best ? "; the most available is " + volume_size_text(best->second.scalar) +
+                            " on " + best->first.hostname
                       : "; see `meseta agents`"));
 }
 
@@ -148,7 +148,7 @@ Result<std::string> create_volume(MasterQuery& master, const Flags& flags) {
   // Refuse while the volumes of some agents are unknown. One of these agents could hold a volume
   // with this name, and a script would then continue with an empty volume instead of its data.
   if (agents->absent > 0)
-    return refuse(agents->absent_text() + "; wait, or choose an active one with --agent");
+    return refuse(agents->absent_text() + "; wait, or choose an active agent with --agent");
   const auto place = place_for({id, *role, flags.get("disk").value_or(""), *size}, agents->present);
   TRY(place);
 
@@ -177,7 +177,7 @@ Result<std::string> create_volume(MasterQuery& master, const Flags& flags) {
 Result<KnownVolume> unused_volume(MasterQuery& master, const Flags& flags) {
   auto volume = find_volume(master, flags, flags.argument());
   if (volume && volume->in_use)
-    return refuse("a task uses the " + volume->title() + "; end it first");
+    return refuse("a task is using the " + volume->title() + "; stop the task first");
   return volume;
 }
 
@@ -261,11 +261,11 @@ std::vector<Command> volume_change_commands() {
           {.command = "volumes create",
            .argument = "NAME",
            .summary = "Create a persistent volume.",
-           .about = "It uses disk space that is reserved for the role, or else reserves some. A "
-                    "volume on a MOUNT disk gets the whole disk.",
+           .about = "The volume uses disk space that is already reserved for the role, or else the "
+                    "command reserves the space. A volume on a MOUNT disk gets the whole disk.",
            .flags = {role(""),
                      size,
-                     agent("an active one with enough unused disk"),
+                     agent("an active agent with enough unused disk"),
                      {.name = "disk",
                       .value = "ROOT",
                       .help = "Root of a PATH or MOUNT disk, as in the agent's --resources.",
@@ -281,8 +281,8 @@ std::vector<Command> volume_change_commands() {
           {.command = "volumes destroy",
            .argument = "NAME",
            .summary = "Remove a persistent volume that no task uses, with its data.",
-           .about = "It asks for confirmation first. A reservation that `volumes create` made for "
-                    "the volume is undone.",
+           .about = "The command asks for confirmation first. A reservation that `volumes create` "
+                    "made for the volume is undone.",
            .flags = {role(only), agent(only), yes_flag("volumes destroy")}})};
 }
 

@@ -97,7 +97,7 @@ Result<void> add_from_disk(const KnownAgent& agent, const Result<HttpResponse>& 
 
 void add_or_warn(const KnownAgent& agent, const Result<HttpResponse>& answer, VolumeList& list) {
   if (const auto added = add_from_disk(agent, answer, list); !added) {
-    complain(without_controls("warning: cannot see the disks of " + agent.hostname + ": " +
+    complain(without_controls("warning: cannot inspect the disks of " + agent.hostname + ": " +
                               added.error().message));
   }
 }
@@ -169,13 +169,13 @@ Result<void> check_name_on_disks(MasterQuery& master, const std::vector<KnownAge
   for (std::size_t i = 0; i < answers.size(); ++i) add_or_warn(agents[i], answers[i], list);
   for (const auto& [name, volume] : list) {
     if (name.id != wanted.id() || name.role != wanted.resource.role()) continue;
-    const std::string title = "volume " + name.id + " of the role " + name.role;
+    const std::string title = "volume " + name.id + " of role " + name.role;
     if (volume.state == "missing") {
       return refuse(without_controls("the " + title + " already exists on " + name.hostname +
                                      ", but is missing: " + volume.missing_reason));
     }
     if (volume.state == "unknown" && name.agent != wanted.agent.id) {
-      return refuse(without_controls(name.hostname + " has data of a " + title + " in " +
+      return refuse(without_controls(name.hostname + " has data for a " + title + " in " +
                                      volume.path + "; choose the agent with --agent"));
     }
   }
@@ -186,8 +186,8 @@ Command volumes_command() {
   return command_of<list_volumes>(
       {.command = "volumes",
        .summary = "List or change the persistent volumes.",
-       .about = "It also asks the agents what each volume holds, and for data that belongs to no "
-                "volume.",
+       .about = "The command also asks the agents what each volume holds, and whether they have "
+                "data that does not belong to any volume.",
        .flags = {
            {.name = "role", .value = "ROLE", .help = "Role of the volumes.", .standard = "all"},
            {.name = "agent",

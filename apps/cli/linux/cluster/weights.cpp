@@ -36,16 +36,16 @@ Result<std::string> set_weights(MasterQuery& master, const Flags& flags) {
 }  // namespace
 
 std::vector<Command> weights_commands() {
-  return {command_of<list_weights>({.command = "weights",
-                                    .summary = "Show or change the weights of roles.",
-                                    .about = "Roles that are not listed have the weight 1.",
-                                    .flags = {json_flag()}}),
-          command_of<set_weights>(
-              {.command = "weights set",
-               .argument = "ROLE=N,...",
-               .summary = "Set the weights of some roles, from 0.001 to 1048.576.",
-               .about = "A role with the weight 2 gets twice the share of a role with the weight "
-                        "1. Other roles keep their weights."})};
+  return {
+      command_of<list_weights>({.command = "weights",
+                                .summary = "Show or change the weights of roles.",
+                                .about = "Roles that are not listed have a weight of 1.",
+                                .flags = {json_flag()}}),
+      command_of<set_weights>({.command = "weights set",
+                               .argument = "ROLE=N,...",
+                               .summary = "Set the weights of some roles, from 0.001 to 1048.576.",
+                               .about = "A role with weight 2 gets twice the share of a role with "
+                                        "weight 1. Other roles keep their weights."})};
 }
 
 }  // namespace meseta::cli

@@ -19,7 +19,7 @@ Result<void> check_convert_flags(const Flags& flags) {
   if (!out) return {};
   std::error_code ignored;
   if (std::filesystem::equivalent(*out, flags.argument(), ignored)) {
-    return refuse("--out: '" + *out + "' is the file to read; expected another name");
+    return refuse("--out: '" + *out + "' is the input file; expected another name");
   }
   if (std::filesystem::is_regular_file(*out, ignored) && !flags.has("force")) {
     return refuse("--out: '" + *out + "' exists; expected another name, or --force to replace it");
@@ -66,7 +66,7 @@ Command convert_command() {
       .flags = {{.name = "out",
                  .value = "FILE",
                  .help = "Services file to write.",
-                 .standard = "the standard output"},
+                 .standard = "standard output"},
                 {.name = "force", .help = "Replace the output file if it exists."},
                 {.name = "no-private-network",
                  .help = "Use agent ports and `uses` instead of service names, for agents that do "

@@ -56,8 +56,8 @@ const Flag kRecover{.name = "recover",
                     .value = "HOW",
                     .help =
                         "What to do with tasks that an earlier agent left in --work-dir. "
-                        "reconnect: continue them. cleanup: kill them and exit; the next agent "
-                        "in that folder registers as a new one.",
+                        "reconnect: keep them running. cleanup: kill them and exit; the next agent "
+                        "started in that folder registers as a new agent.",
                     .standard = "reconnect",
                     .group = "General"};
 const Flag kStandby{.name = "standby",
@@ -103,7 +103,7 @@ const CommandLine& local_line() {
            .summary = "Run a master and agents in one process on this machine.",
            .about =
                "Frameworks subscribe at http://IP:PORT/api/v1/scheduler. Ctrl-C stops the cluster. "
-               "If it is started again with the same --work-dir, it continues where it stopped.",
+               "If it is started again with the same --work-dir, it resumes where it left off.",
            .flags = {kConfig, kAgents, log_dir_flag()},
            .configurable = true},
           "Modules"),
@@ -116,9 +116,8 @@ const CommandLine& master_line() {
       with_authorizer_flag(
           {.command = "master",
            .summary = "Run a master.",
-           .about =
-               "Agents and frameworks connect to the same port. Ctrl-C stops the master. If it is "
-               "started again with the same --work-dir, it continues where it stopped.",
+           .about = "Agents and frameworks connect to the same port. Ctrl-C stops the master. If "
+                    "it is started again with the same --work-dir, it resumes where it left off.",
            .flags = {kConfig, machine_dir_flag(), teams_flag(), kStandby, log_dir_flag()},
            .configurable = true},
           "Modules"),

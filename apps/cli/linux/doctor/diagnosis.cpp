@@ -40,7 +40,8 @@ class Examination {
       check_certificate(one, "store_tls");
       if (one.metric("slave/slow_tunnel") == 1) {
         add("tunnel", one.name, "the private network uses wireguard-go, which is slow",
-            "Use a kernel with WireGuard, or in a trusted network --private-network-tunnel vxlan.");
+            "Use a kernel with WireGuard, or, on a trusted network, use --private-network-tunnel "
+            "vxlan.");
       }
       if (!one.is_master) continue;
       check_key(one);
@@ -81,7 +82,7 @@ class Examination {
 
   void check_masters() {
     if (!cluster_.why_no_leader.empty()) {
-      add("leader", "cluster", "no master leads: " + cluster_.why_no_leader,
+      add("leader", "cluster", "there is no leader: " + cluster_.why_no_leader,
           "Start the masters that are down, and their store. If most are permanently lost, see "
           "`meseta init --recover`.");
       skip("agents and services, which only a leader knows");
@@ -100,7 +101,7 @@ class Examination {
           "Stop whatever is filling that disk and free some space, or repair the disk.");
     } else if (!one.state.empty()) {
       add(one.is_master ? "master" : "agent", one.name, one.state,
-          std::string("Its log has the cause. ") +
+          std::string("See its log for the cause. ") +
               (one.awaits_reregistration
                    ? "If the masters have new addresses, give it one with --master. "
                    : "") +
@@ -147,8 +148,8 @@ class Examination {
     const std::string prefix = "security/" + files + "/";
     const std::string name = files == "tls" ? "its certificate" : "its certificate for the store";
     if (one.metric(prefix + "reload_failed") == 1) {
-      add("certificate", one.name, "it cannot use the new files of " + name,
-          "Look for reload_failed in its log, before it restarts.");
+      add("certificate", one.name, "it cannot use the new files for " + name,
+          "Look for reload_failed in its log before restarting it.");
     }
     const auto start = one.metric(prefix + "certificate_start_secs");
     const auto end = one.metric(prefix + "certificate_end_secs");
@@ -171,7 +172,7 @@ class Examination {
     add("secrets_key", lacking.name,
         (*own * *leaders == 0 ? "it lacks the secrets key of "
                               : "it has a different secrets key from ") +
-            other.name + ", so namespaces with secrets are locked while it leads",
+            other.name + ", so namespaces with secrets are locked while it is the leader",
         "Give all masters the same file as --secrets-key.");
   }
 
@@ -200,7 +201,7 @@ class Examination {
     if (*bytes > *quota * EtcdUsage::kUsedFractionMax) {
       add("store_room", one.name,
           "etcd has used " + readable_bytes(*bytes) + " of " + readable_bytes(*quota) +
-              "; when it is full, no master can lead",
+              "; once it is full, no master can become the leader",
           "Run `etcdctl compact` and `etcdctl defrag`, or raise etcd's --quota-backend-bytes.");
     }
     if (&one == leader_ && one.metric("master/uptime_secs") > kBackupAgeSecondsMax &&

@@ -94,7 +94,7 @@ class ClusterSurvey {
     for (const Json one : list_in(*page, "masters")) {
       const std::string address = text_in(one, "address");
       std::string state = text_in(one, "obstacle");
-      if (state.empty() && !is_set(one, "can_write")) state = "it cannot write the registry";
+      if (state.empty() && !is_set(one, "can_write")) state = "it cannot write to the registry";
       add(address, {.name = "master " + address,
                     .is_master = true,
                     .is_leader = text_in(one, "role") == "leader",
@@ -274,7 +274,7 @@ std::string diagnosis_text(const Diagnosis& diagnosis, const ClusterReadings& cl
   const auto masters = static_cast<std::uint64_t>(
       std::ranges::count(cluster.daemons, true, &DaemonReadings::is_master));
   const std::size_t count = diagnosis.findings.size();
-  text += report_line((count == 0 ? "No finding" : counted(count, "finding")) + " in " +
+  text += report_line((count == 0 ? "No findings" : counted(count, "finding")) + " in " +
                       counted(masters, "master") + " and " +
                       counted(cluster.daemons.size() - masters, "agent") + ".");
   text += notes_text(diagnosis.notes);
@@ -298,10 +298,10 @@ Command doctor_command() {
   return command_with_status<doctor>(
       {.command = "doctor",
        .summary = "Report current and upcoming cluster problems, and how to fix them.",
-       .about = "It asks the masters and the connected agents, and checks the store, keys, "
-                "certificates, clocks, versions and backups. It also lists the conditions of "
-                "daemons and services. The exit status is 1 if it has a finding; warnings and "
-                "waits do not count.",
+       .about = "The command queries the masters and the connected agents, and checks the store, "
+                "keys, certificates, clocks, versions and backups. It also lists the conditions of "
+                "daemons and services. The exit status is 1 if there are any findings; warnings "
+                "and waiting conditions do not count.",
        .flags = {json_flag()}});
 }
 

@@ -22,7 +22,7 @@ void add_volume_findings(MasterQuery& master, const ClusterReadings& cluster,
   if (with_data.empty()) return;
   const auto measured = ask_for_use(master, "instances=false");
   if (!measured) {
-    diagnosis.unchecked.push_back("how full volumes are: " + measured.error().message);
+    diagnosis.unchecked.push_back("volume usage: " + measured.error().message);
     return;
   }
   for (const ServiceUse& use : *measured) {

@@ -63,7 +63,7 @@ Result<void> restore_first_registry(const Flags& flags, const accounts::MachineF
   }
   TRY(run_program({words}));
   if (rename(file.c_str(), folder.file("master/first.backup").c_str()) == 0) return {};
-  return refuse(file + ": it cannot be renamed");
+  return refuse("cannot rename " + file);
 }
 
 }  // namespace meseta::cli

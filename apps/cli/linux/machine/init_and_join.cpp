@@ -126,13 +126,14 @@ class MachineSetUp {
     if (flags_.has("from") && record_.complete && !folder_.has("master/first.backup"))
       return refuse("--from is for a new cluster; for this cluster, use `meseta registry restore`");
     if (flags_.has("recover") && (!record_.has_etcd() || !record_.complete))
-      return refuse("--recover is for a master with an etcd of its own");
+      return refuse("--recover applies only to a master that runs its own etcd");
     if (!record_.has_units && !flags_.has("foreground") && !is_locked(folder_.file("lock")))
       return refuse(folder_.path() + " was set up with --foreground; add that flag");
     if (is_clone_of_master(folder_, record_)) return refuse(clone_error(record_));
     TRY(check_same_machine(flags_, folder_, record_));
     if (own || record_.is_first) return {};
-    if (!token_) return refuse("missing TOKEN, as the join was interrupted");
+    if (!token_)
+      return refuse("missing TOKEN, which is needed because the previous join was interrupted");
     return contact_cluster(*token_).map([&](const FirstContact& contact) {
       invited_ = {*token_, contact};
     });
@@ -166,12 +167,12 @@ class MachineSetUp {
     // joined.
     if (has_own_work_folder(folder_))
       return refuse(text.error().message +
-                    "; the tasks in its work_dir keep running: run this command again");
+                    "; the tasks in its work_dir are still running, so run this command again");
     // Do not roll back, because that would delete the keys. Nobody could then use the registry in
     // the store, and no other cluster could use its path.
     if (is_init_ && record_.store == accounts::StoreKind::External && folder_.has("master/work"))
       return refuse(text.error().message +
-                    "; the store has its registry now: run this command again");
+                    "; the store already holds the cluster's registry, so run this command again");
     // A machine has a certificate only if it has joined, and must then leave the cluster. A voting
     // etcd member has to leave before it stops.
     if (!is_init_ && folder_.has("agent/agent.pem")) {
@@ -218,7 +219,8 @@ class MachineSetUp {
       TRY(others);
       text += "This is now the only master. Removed: " +
               (others->empty() ? "none" : join_texts(*others, ", ")) +
-              ". Before such a machine starts Meseta again, run `meseta leave --force` there.\n";
+              ". Run `meseta leave --force` on each removed machine before Meseta starts there "
+              "again.\n";
     } else if (!runs_elsewhere) {
       TRY(steps().start_again());
     }
@@ -259,10 +261,10 @@ CommandLine init_line() {
   CommandLine line = with_store_flags(
       {.command = "init",
        .summary = "Create a secure cluster with this machine as its first member.",
-       .about = "It creates the certificate authority, certificates and secrets, starts a master "
-                "and an agent, logs you in as admin, and prints the commands for other machines. "
-                "With etcd installed, more masters can join. Running it again keeps the cluster, "
-                "starts stopped daemons, and logs you in again if your login is lost.",
+       .about = "The command creates the certificate authority, certificates and secrets, starts a "
+                "master and an agent, logs you in as admin, and prints the commands for other "
+                "machines. With etcd installed, more masters can join. Running it again keeps the "
+                "cluster, starts stopped daemons, and logs you in again if your login is lost.",
        .flags = machine_plan_flags()});
   std::erase_if(line.flags, [](const Flag& flag) { return flag.name == "store-tls"; });
   line.flags.push_back({.name = "store",
@@ -272,12 +274,12 @@ CommandLine init_line() {
   line.flags.push_back({.name = "from",
                         .value = "BACKUP",
                         .help = "Start with the registry in this backup, without its accounts.",
-                        .standard = "an empty one"});
+                        .standard = "an empty registry"});
   line.flags.push_back(
       {.name = "secrets-key",
        .value = "FILE",
        .help = "Key that encrypts service secrets, such as the key that belongs to the backup.",
-       .standard = "a new one"});
+       .standard = "a new key"});
   line.flags.push_back(private_range_flag());
   line.flags.push_back({.name = "recover",
                         .help = "If most masters are permanently lost, continue with this master "
@@ -291,9 +293,9 @@ CommandLine join_line() {
                    .argument_optional = true,
                    .summary = "Add this machine to a cluster, as an agent or as a master.",
                    .about =
-                       "The token determines which. `meseta init` and `meseta machine token` print "
-                       "tokens; `-` reads the token from standard input. A machine that has "
-                       "already joined needs no token to start again.",
+                       "The token determines the machine's role. `meseta init` and `meseta machine "
+                       "token` print tokens; `-` reads the token from standard input. A machine "
+                       "that has already joined needs no token to start again.",
                    .flags = machine_plan_flags()};
   line.flags.push_back(token_master_flag());
   return line;

@@ -175,7 +175,7 @@ Result<std::string> leave_cluster(const Flags& flags) {
     text = "This copy of " + record->name + " has left. The other machine stays in the cluster.\n";
   if (standing == ClusterPosition::MaybeCopy) {
     text = "This machine has left, but the cluster keeps " + record->name +
-           ", as this one may be a copy of it. If it is not, run `meseta machine remove " +
+           ", because this machine may be a copy of it. If it is not, run `meseta machine remove " +
            record->name + "`.\n";
   }
   if (!ends)
@@ -195,8 +195,8 @@ Command leave_command() {
       .command = "leave",
       .summary = "Take this machine out of its cluster, and end its tasks.",
       .about =
-          "It undoes `meseta init` or `meseta join`, but keeps the volumes. It first lists the "
-          "data on this machine. To move services away before leaving, use `meseta drain "
+          "The command undoes `meseta init` or `meseta join`, but keeps the volumes. It first "
+          "lists the data on this machine. To move services away before leaving, use `meseta drain "
           "--move-data`.",
       .flags = {
           machine_folder_flag(),
@@ -204,9 +204,9 @@ Command leave_command() {
            .help = "Also delete the volumes and sandboxes in --dir, and the registry if this is "
                    "the last master."},
           {.name = "force",
-           .help =
-               "Leave even if no master answers, or if this is the last master and other machines "
-               "need it. In a script, the last master also needs this or --yes for --delete-data."},
+           .help = "Leave even if no master answers, or if this is the last master and other "
+                   "machines need it. In a script, --delete-data on the last master also requires "
+                   "this flag or --yes."},
           yes_flag("leave")}};
   return {Purpose::Start, &kLine, [](const Flags& flags) {
             const auto text = leave_cluster(flags);

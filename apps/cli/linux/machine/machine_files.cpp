@@ -89,9 +89,8 @@ std::string socket_of_engine() {
 
 std::string settings_of(const std::string& daemon, const MachineFolder& folder,
                         const MachineRecord& record) {
-  return "# Flags of the " + daemon + ", which `meseta help " + daemon +
-         " --all` lists. Restart it after a change.\n" +
-         setting_line("machine_dir", folder.path()) +
+  return "# Flags for the " + daemon + "; see `meseta help " + daemon + " --all`. Restart the " +
+         daemon + " after a change.\n" + setting_line("machine_dir", folder.path()) +
          (record.has_units ? setting_line("log_dir", "/var/log/meseta/" + daemon) : "");
 }
 
@@ -164,7 +163,7 @@ Result<std::string> repair_authorities(const MachineFolder& folder,
             " was not valid at the current time, and has been replaced. Copy it to the other "
             "machines that have it.\n";
   }
-  return text.empty() ? text : text + "Earlier tokens do not work any more.\n";
+  return text.empty() ? text : text + "Earlier tokens no longer work.\n";
 }
 
 bool has_own_work_folder(const MachineFolder& folder) {

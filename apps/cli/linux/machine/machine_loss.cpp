@@ -42,9 +42,10 @@ std::vector<HeldData> data_of_machine(const accounts::MachineFolder& folder,
 Loss loss_of_leaving(const accounts::MachineFolder& folder, const accounts::MachineRecord& record,
                      const Flags& flags, bool is_last_master) {
   const bool deletes = flags.has("delete-data");
-  Loss loss{.action = "Take " + record.name + " out of the cluster" +
-                      (deletes ? ", and delete its data" : ""),
-            .consequence = deletes ? "permanently deletes" : "takes out of the cluster"};
+  Loss loss{
+      .action =
+          "Take " + record.name + " out of the cluster" + (deletes ? ", and delete its data" : ""),
+      .consequence = deletes ? "permanently deletes" : "takes the following out of the cluster"};
   std::vector<HeldData> known = data_of_machine(folder, record);
   for (const auto& role : entries_of_folder(folder.file("agent/work/volumes/roles"))) {
     for (const auto& volume : entries_of_folder(role)) {
@@ -57,7 +58,7 @@ Loss loss_of_leaving(const accounts::MachineFolder& folder, const accounts::Mach
   for (const HeldData& one : known)
     loss.data.push_back(one.line() + (deletes ? ", which only becomes unavailable" : ""));
   if (has_own_work_folder(folder) && !record.is_master)
-    loss.other_items.emplace_back("the use of any volumes in the work_dir that you configured");
+    loss.other_items.emplace_back("access to any volumes in the work_dir that you configured");
   if (!is_last_master) {
     loss.alternative = advice_to_move_data(record.name);
     if (!deletes) loss.recovery_advice = data_recovery_advice(true);

@@ -91,8 +91,8 @@ std::vector<Flag> machine_plan_flags() {
       machine_folder_flag(),
       {.name = "ip",
        .value = "ADDRESS",
-       .help = "IPv4 address at which other machines reach this machine. With 127.0.0.1, no other "
-               "machine can. To change it, run the command again.",
+       .help = "IPv4 address at which other machines reach this machine. With 127.0.0.1, other "
+               "machines cannot connect. To change the address, run the command again.",
        .standard = "the source address of the default route, or of the route to the master"},
       {.name = "port",
        .value = "PORT",
@@ -144,10 +144,10 @@ Result<accounts::MachineRecord> plan_machine(const Flags& flags,
   record.machine = {*ip, static_cast<std::uint16_t>(*port), !flags.has("no-agent")};
   record.masters = invited ? invited->token.masters : std::vector{record.machine.master_address()};
   if (!record.is_master && !record.machine.has_agent)
-    return refuse("--no-agent needs a token for a master");
+    return refuse("--no-agent can only be used with a token for a master");
   for (const std::string name : {"attributes", "resources"}) {
     if (flags.has(name) && !record.machine.has_agent)
-      return refuse("--" + name + " needs an agent");
+      return refuse("--" + name + " applies only to a machine that runs an agent");
   }
   if (invited) TRY(invited->contact.check_clock(kMachineClockSecondsMax));
   if (record.has_etcd() && installed_program("etcd").empty())
@@ -207,7 +207,7 @@ Result<void> check_free_ports(const accounts::MachineRecord& record) {
       error = try_to_listen(ip, port);
     }
     if (error == 0) continue;
-    return refuse(std::string(users.at(offset)) + " needs the port " + std::to_string(port) + ": " +
+    return refuse(std::string(users.at(offset)) + " needs port " + std::to_string(port) + ": " +
                   strerror(error) + "; stop whatever is listening on it, or choose another --port");
   }
   return {};

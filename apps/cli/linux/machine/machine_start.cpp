@@ -163,7 +163,7 @@ Result<void> MachineStart::enroll(const std::string& token_secret) const {
   Json credential;
   if (parser.parse(folder.read("credential.json").value_or("")).get(credential) !=
       simdjson::SUCCESS)
-    return refuse(folder.file("credential.json") + ": it is damaged");
+    return refuse(folder.file("credential.json") + " is damaged");
   const auto key = folder.public_key("agent/agent");
   TRY(key);
   std::string body;

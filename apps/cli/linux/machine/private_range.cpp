@@ -48,7 +48,7 @@ std::string overlap_report(const std::string& range, const accounts::MachineReco
       private_network::overlap_with(*parsed, ranges_used_by(record), private_network::Overlap::Any);
   if (overlap.empty()) return "";
   return "On this machine, " + overlap +
-         ". To avoid that, give the masters another --private-network-range.\n";
+         ". To avoid that, give the masters a different --private-network-range.\n";
 }
 
 std::string private_range_setting(const std::string& range) {

@@ -73,7 +73,7 @@ std::string missing_programs_text() {
       {{"nft", "nftables", "for Compose files and the private network; then restart the agent"},
        {"wg", "wireguard-tools", "for a private network of several machines"},
        {"conntrack", "conntrack",
-        "so that UDP flows in the private network leave a stopped instance"}}};
+        "so that UDP flows in the private network move away from stopped instances"}}};
   std::string text;
   for (const auto& [program, package, purpose] : kNeeded) {
     if (system_program(program).empty())
@@ -103,7 +103,9 @@ std::string machine_report(const accounts::MachineFolder& folder,
   if (record.has_etcd() && !record.complete && has_two_members(folder, record))
     text += "With two masters, both stop working if either one fails. Add a third.\n";
   if (record.machine.has_agent && geteuid() != 0)
-    text += "Without root, a task without an image runs as you, and can read the keys.\n";
+    text +=
+        "The agent is not running as root, so tasks without an image run as your user and can read "
+        "the keys.\n";
   if (record.machine.has_agent && geteuid() == 0) text += missing_programs_text();
   return text;
 }

@@ -35,9 +35,9 @@ mesos-master/ and mesos-slave/.
 
 Flags:
   --etc=DIR
-      Folder of these files. Default: /etc.
+      Folder that contains these files. Default: /etc.
   --print-config
-      Print a file for --config of `meseta master` or `meseta agent`, and exit.
+      Print a --config file for `meseta master` or `meseta agent`, and exit.
   --help, --version
       Print this help, or the version.
 )";
@@ -103,7 +103,8 @@ Result<void> add_mesos_defaults(MesosDaemon daemon, const CommandLine& line, Fla
 std::string without_password(const std::string& name, const std::string& value) {
   const auto url = parse_store_url(value);
   if (!url || url->password.empty() || isatty(STDOUT_FILENO) == 0) return value;
-  complain("warning: the login in --" + name + " is left out; redirect the output to get it");
+  complain("warning: the user and password in --" + name +
+           " are hidden; redirect the output to include them");
   return url->display_text();
 }
 

@@ -106,7 +106,7 @@ Result<std::string> output_of_script(const std::string& script, const std::strin
   std::string printed(kScriptOutputMax + 1, '\0');
   printed.resize(std::fread(printed.data(), 1, printed.size(), pipe));
   const int status = pclose(pipe);
-  if (printed.size() > kScriptOutputMax) return refuse("it prints more than 1 MiB");
+  if (printed.size() > kScriptOutputMax) return refuse("it printed more than 1 MiB");
   if (status != 0) return refuse("it failed in bash");
   return printed;
 }
@@ -172,7 +172,8 @@ Result<void> take_mesos_variables(MesosDaemon daemon, MesosSettings& to) {
   const std::string old_tls =
       std::getenv("SSL_ENABLED") == nullptr ? "" : std::getenv("SSL_ENABLED");
   if ((old_tls == "1" || old_tls == "true") && std::getenv("LIBPROCESS_SSL_ENABLED") == nullptr) {
-    return refuse("SSL_ENABLED: it would be ignored; put LIBPROCESS_ before each SSL_ variable");
+    return refuse(
+        "SSL_ENABLED: it would be ignored; add the prefix LIBPROCESS_ to each SSL_ variable");
   }
   std::vector<std::string> all;
   for (char** entry = environ; *entry != nullptr; ++entry) all.emplace_back(*entry);

@@ -28,8 +28,8 @@ Result<std::string> reason_to_ignore_zk(const CommandLine& line, const Flags& fl
   if (error) return refuse("--work-dir: " + *folder + ": " + error.message());
   if (!holds_registry(*folder)) return "";
   return "the registry stays in " + *folder +
-         ", and clients do not find this master in ZooKeeper; to move it there, stop the master, "
-         "run `meseta registry copy`, and start it again";
+         ", and clients cannot find this master in ZooKeeper; to move the registry there, stop the "
+         "master, run `meseta registry copy`, and start it again";
 }
 
 }  // namespace
@@ -38,7 +38,7 @@ Result<void> choose_mesos_store(const CommandLine& line,
                                 const std::optional<MesosSetting>& zk_of_only_master,
                                 Flags& flags) {
   if (flags.get("quorum").value_or("1") != "1" && !flags.has("store")) {
-    return refuse(flags.placed("--quorum: it needs --zk; add --zk, or remove --quorum"));
+    return refuse(flags.placed("--quorum: requires --zk; add --zk, or remove --quorum"));
   }
   if (!zk_of_only_master) return {};
   const auto reason = reason_to_ignore_zk(line, flags);

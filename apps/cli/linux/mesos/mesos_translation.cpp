@@ -150,7 +150,7 @@ class Translator {
       // Do not show a store URL, because it can contain a password.
       const std::string shown = flag->name == "store" ? "another URL" : "'" + other->value + "'";
       return refuse("it sets --" + flag->name + ", which another flag sets to " + shown +
-                    "; give one of them");
+                    "; specify only one of them");
     }
     return {};
   }

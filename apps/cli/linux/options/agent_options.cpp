@@ -146,23 +146,24 @@ OptionFlags executor_options() {
                 "Require the executor's token even from programs on this machine.",
                 executor_tokens),
       duration_flag("executor-registration-timeout",
-                    "Time for executors to register after their launch. Then they are killed.",
+                    "Time that executors have to register after launch before they are killed.",
                     executor_register_timeout, {milliseconds(1), days(1)}),
-      duration_flag("executor-reregistration-timeout",
-                    "Time for executors to reregister after an agent restart. Then they are "
-                    "killed.",
-                    executor_reregister_timeout, {milliseconds(1), days(1)}),
-      bool_flag("http-executor-domain-sockets",
-                "Serve only executors, of all users, at --domain-socket-location, or else at "
-                "agent.sock in --work-dir.",
-                [](Daemon::Options& to) -> bool& { return to.executor_socket; }),
+      duration_flag(
+          "executor-reregistration-timeout",
+          "Time that executors have to reregister after an agent restart before they are killed.",
+          executor_reregister_timeout, {milliseconds(1), days(1)}),
+      bool_flag(
+          "http-executor-domain-sockets",
+          "Serve executors on a Unix socket that any user can connect to and that serves no other "
+          "clients. The socket is --domain-socket-location, or else agent.sock in --work-dir.",
+          [](Daemon::Options& to) -> bool& { return to.executor_socket; }),
       duration_flag("executor-shutdown-grace-period",
-                    "Time for executors to shut down when asked to. Then they are killed.",
+                    "Time that executors have to shut down on request before they are killed.",
                     executor_grace, {Duration{}, days(1)}),
       parsed_flag({.name = "executor-environment-variables",
                    .value = std::string(kJson),
-                   .help = "Default environment variables of tasks and executors, as an object. "
-                           "Docker tasks do not get them.",
+                   .help = "Default environment variables for tasks and executors, as a JSON "
+                           "object. Docker tasks do not get them.",
                    .standard = "none"},
                   read_executor_variables, show_nothing),
       java_library_option(),

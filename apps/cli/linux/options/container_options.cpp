@@ -102,8 +102,8 @@ OptionFlags gpu_flags() {
                 gpu_devices),
       text_flag({.name = "cdi-spec-dirs",
                  .value = "DIR,...",
-                 .help = "Folders of the CDI files that describe GPUs. A later one overrides an "
-                         "earlier one. Turns on the gpu/cdi isolator.",
+                 .help = "Folders with the CDI files that describe GPUs. Later folders override "
+                         "earlier ones. Turns on the gpu/cdi isolator.",
                  .standard = kCdiFolders},
                 cdi_folders),
   };
@@ -112,20 +112,21 @@ OptionFlags gpu_flags() {
 // Returns the flags for container images and the Docker engine.
 OptionFlags image_flags() {
   return {
-      text_flag({.name = "images-dir",
-                 .value = "DIR",
-                 .help = "Folder of images: unpacked ones, OCI layouts, and archives of "
-                         "'docker save'.",
-                 .standard = "none"},
-                images_folder),
-      text_flag({.name = "docker-registry",
-                 .value = "HOST[:PORT][/PATH]",
-                 .help = "Registry of Docker images that are not in --images-dir and whose name "
-                         "has no registry. It can be a mirror. The Docker engine does not use it."},
-                docker_registry),
+      text_flag(
+          {.name = "images-dir",
+           .value = "DIR",
+           .help = "Folder that contains unpacked images, OCI layouts, and 'docker save' archives.",
+           .standard = "none"},
+          images_folder),
+      text_flag(
+          {.name = "docker-registry",
+           .value = "HOST[:PORT][/PATH]",
+           .help = "Registry for Docker images that are not in --images-dir and whose names do not "
+                   "include a registry. It can be a mirror. The Docker engine does not use it."},
+          docker_registry),
       text_flag({.name = "docker-store-dir",
                  .value = "DIR",
-                 .help = "Folder of the layers of pulled images.",
+                 .help = "Folder for pulled image layers.",
                  .standard = "a folder in --work-dir"},
                 image_store),
       parsed_flag({.name = "docker-socket",
@@ -140,11 +141,11 @@ OptionFlags image_flags() {
       duration_flag("docker-timeout", "Time to wait for a response from the Docker engine.",
                     docker_timeout, {seconds(1), days(1)}),
       bool_flag("docker-kill-orphans",
-                "Remove this agent's Docker containers of which it has no record.",
+                "Remove Docker containers that belong to this agent but that it has no record of.",
                 docker_kill_orphans),
       parsed_flag({.name = "sandbox-directory",
                    .value = "DIR",
-                   .help = "Where Docker containers see their sandbox."},
+                   .help = "Path at which the sandbox is mounted in Docker containers."},
                   read_sandbox_folder, [](const Options& o) { return o.docker.sandbox_folder; }),
   };
 }
@@ -196,7 +197,7 @@ OptionFlags container_flags() {
                    .value = std::string(kJson),
                    .help = "Mesos CapabilityInfo for tasks that use the mesos containerizer and "
                            "ask for no capabilities. Needs the linux/capabilities isolator.",
-                   .standard = "those of the task's user"},
+                   .standard = "the capabilities of the task's user"},
                   read_effective, show_nothing),
       parsed_flag({.name = "bounding-capabilities",
                    .value = std::string(kJson),
@@ -206,14 +207,14 @@ OptionFlags container_flags() {
                   read_bounding, show_nothing),
       text_flag({.name = "cgroups-root",
                  .value = "NAME",
-                 .help = "Parent cgroup of the cgroups that isolators create."},
+                 .help = "Parent of the cgroups that isolators create."},
                 cgroups_root),
       bool_flag("cgroups-enable-cfs",
                 "Limit containers to the CPUs they asked for, even if others are idle. Needs the "
                 "cgroups/cpu isolator, or Docker.",
                 cfs_quota),
       bool_flag("cgroups-limit-swap",
-                "Limit memory and swap of a container together. Needs the cgroups/mem isolator.",
+                "Limit a container's memory plus swap. Needs the cgroups/mem isolator.",
                 swap_limited),
       count_flag("cgroups-pids-max",
                  "Maximum number of processes and threads in a container. Needs the cgroups/pids "
@@ -221,18 +222,18 @@ OptionFlags container_flags() {
                  processes_max, {1, 4'194'304}),
       parsed_flag({.name = "default-container-info",
                    .value = std::string(kJson),
-                   .help = "Mesos ContainerInfo for tasks without one.",
+                   .help = "Mesos ContainerInfo for tasks that do not specify one.",
                    .standard = "none"},
                   read_default_container, show_nothing),
       bool_flag("enforce-container-disk-quota",
-                "Kill tasks that overfill a persistent volume. The mesos containerizer also limits "
-                "the sandbox of a task that asks for disk. Needs the disk/du isolator.",
+                "Kill tasks that exceed the size of a persistent volume. The mesos containerizer "
+                "also limits the sandbox of a task that asks for disk. Needs the disk/du isolator.",
                 disk_enforced),
       duration_flag("container-disk-watch-interval", "Interval between disk usage checks.",
                     disk_interval, {milliseconds(1), days(1)}),
       text_flag({.name = "seccomp-config-dir",
                  .value = "DIR",
-                 .help = "Folder of seccomp profiles, in Docker's format.",
+                 .help = "Folder with seccomp profiles, in Docker's format.",
                  .standard = "none"},
                 seccomp_folder),
       text_flag({.name = "seccomp-profile-name",

@@ -66,8 +66,8 @@ OptionFlags daemon_options() {
                  .help = "Folder for persistent state and sandboxes."},
                 work_folder),
       bytes_flag("disk-reserve",
-                 "Disk space that the daemon keeps for its own records, so that it works on a full "
-                 "disk. At most 1/16 of the disk.",
+                 "Disk space that the daemon reserves for its own records, so that it keeps "
+                 "working when the disk is full. At most 1/16 of the disk.",
                  disk_reserve, {0, 1U << 30U}),
       parsed_flag(
           {.name = "domain",
@@ -77,7 +77,7 @@ OptionFlags daemon_options() {
           read_domain, [](const Daemon::Options& o) { return o.domain.str(); }),
       parsed_flag({.name = "logging-level",
                    .value = "LEVEL",
-                   .help = "Level of the log on stderr: debug, info, warning, error or off.",
+                   .help = "Log level for stderr: debug, info, warning, error or off.",
                    .alias = "log-level"},
                   read_logging_level,
                   [](const Daemon::Options& o) { return std::string(to_string(o.log_level)); }),

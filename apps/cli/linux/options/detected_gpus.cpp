@@ -67,8 +67,8 @@ Result<Gpus> gpus_of(const DaemonOptions& options) {
 // that names no cards. The cards with the lowest numbers are assigned first.
 Result<Resources> with_found_cards(const Resources& given, const Cards& found) {
   if (!found.contains(given.cards()) || given.gpus() > found.total()) {
-    return refuse("--resources: gpus: the agent has only " + to_string(found.total()) +
-                  ", the cards " + to_string(found));
+    return refuse("--resources: gpus: the agent has only " + to_string(found.total()) + " (cards " +
+                  to_string(found) + ")");
   }
   TRY(given.with_whole_cards());
   Cards free = found;

@@ -58,7 +58,7 @@ Flag machine_dir_flag() {
           .value = "DIR",
           .help =
               "Folder created by 'meseta init' or 'meseta join'. It sets the address, TLS and the "
-              "store, and accounts decide who can do what.",
+              "store, and turns on account-based access control.",
           .standard = "none",
           .group = "General"};
 }
@@ -97,7 +97,7 @@ Result<Flags> with_machine_flags(Flags flags, accounts::Server server) {
   }
   for (const auto& [name, value] : values) {
     if (flags.get(name))
-      return refuse("--" + name + ": --machine-dir already sets this flag; leave it out");
+      return refuse("--" + name + ": --machine-dir already sets this flag; omit it");
   }
   values.insert({{"ip", record->machine.ip.starts_with("127.") ? record->machine.ip : "0.0.0.0"},
                  {"work-dir", folder.file(is_master ? "master/work" : "agent/work")}});

@@ -11,7 +11,7 @@ namespace meseta::cli {
 
 inline constexpr const char* kMasterFlagHelp =
     "Master addresses, separated by commas; unix://FILE for a socket; the zk:// or etcd:// URL of "
-    "the masters' --store; or file://PATH of a file with one of these.";
+    "the masters' --store; or file://PATH for a file that contains one of these.";
 
 struct MasterFlag {
   // The addresses of the masters. If it is empty, the addresses are read from `store`.

@@ -97,15 +97,17 @@ OptionFlags general_options_of_master() {
                  .help = "Name of the cluster, which the master reports to clients.",
                  .standard = "none"},
                 cluster_name),
-      parsed_flag({.name = "cluster-id",
-                   .value = "ID",
-                   .help = "Id of the cluster, as 8 hexadecimal digits. Needed if the work "
-                           "directory of its masters was lost: agents refuse another cluster.",
-                   .standard = "the stored one, or a random one"},
-                  read_cluster_id, show_nothing),
+      parsed_flag(
+          {.name = "cluster-id",
+           .value = "ID",
+           .help =
+               "Id of the cluster, as 8 hexadecimal digits. Required if the masters' --work-dir "
+               "was lost, because agents refuse to join a cluster with a different id.",
+           .standard = "the stored id, or a random id"},
+          read_cluster_id, show_nothing),
       parsed_flag({.name = "webui-dir",
                    .value = "DIR",
-                   .help = "Folder with the files of the web page, such as those of Mesos.",
+                   .help = "Folder with the files for the web page, such as the Mesos web UI.",
                    .standard = "the built-in page"},
                   read_webui_dir, [](const Options& options) { return options.webui_dir; }),
       duration_flag("leader-timeout",
@@ -113,7 +115,7 @@ OptionFlags general_options_of_master() {
                     "takes a little more than twice this time.",
                     leader_timeout, {seconds(1), days(1)}),
       duration_flag("heartbeat-interval",
-                    "Interval between heartbeats on the streams of frameworks and operators.",
+                    "Interval between heartbeats on framework and operator event streams.",
                     heartbeat_interval, {milliseconds(100), seconds(15)}),
       duration_flag("event-stream-timeout",
                     "Time after which an operator that does not read its events is disconnected.",
@@ -121,12 +123,11 @@ OptionFlags general_options_of_master() {
       count_flag("max-operator-event-stream-subscribers",
                  "Number of operators that can subscribe to events at the same time.",
                  subscribers_max, {0, kRememberedMax}),
-      bool_flag(
-          "upgrade-registry",
-          "With --standby or --store, convert the registry of an earlier release. Masters of that "
-          "release can no longer take over, so upgrade them first. Without these flags the "
-          "registry is always converted.",
-          registry_upgrade),
+      bool_flag("upgrade-registry",
+                "With --standby or --store, convert the registry of an earlier release. Masters of "
+                "that release can no longer take over, so upgrade them first. Without --standby or "
+                "--store, the registry is always converted.",
+                registry_upgrade),
       {{.name = "rate-limits",
         .value = std::string(kJson),
         .help = "Limits on the rate of calls from frameworks.",
@@ -147,11 +148,11 @@ OptionFlags agent_health_options() {
                     {milliseconds(1), days(1)}),
       count_flag("max-agent-ping-timeouts",
                  "Number of missed pings after which an agent is marked unreachable. With "
-                 "--standby or --store that can take longer.",
+                 "--standby or --store, marking the agent can take longer.",
                  pings_max, {1, 1'000'000}),
       duration_flag("agent-reregister-timeout",
-                    "Time for agents to reregister after a lost connection or a master failover. "
-                    "Then they are marked unreachable.",
+                    "Time that agents have to reregister after a lost connection or a master "
+                    "failover before they are marked unreachable.",
                     reregister_timeout, {milliseconds(1), days(365)}),
       parsed_flag({.name = "recovery-agent-removal-limit",
                    .value = "PERCENT",
@@ -176,15 +177,15 @@ OptionFlags preemption_options() {
   constexpr Duration kMost = PreemptionOptions::kSpanMax;
   return {
       bool_flag("preemption",
-                "End tasks of lower priority, and tasks that use a loan, to make room for a demand "
-                "that fits nowhere.",
+                "Preempt lower-priority tasks, and tasks that use borrowed resources, when a "
+                "demand does not fit on any agent.",
                 [](Options& to) -> bool& { return to.policy.preemption.enabled; }),
-      duration_flag("preemption-grace-max", "Longest grace period of a task that is preempted.",
+      duration_flag("preemption-grace-max", "Maximum grace period for a preempted task.",
                     [](Options& to) -> Duration& { return to.policy.preemption.grace_max; },
                     {Duration{}, kMost}),
       duration_flag("preemption-hold",
                     "How long the freed resources are held for a demand after the grace period of "
-                    "its victims.",
+                    "the preempted tasks ends.",
                     [](Options& to) -> Duration& { return to.policy.preemption.hold; },
                     {milliseconds(100), kMost}),
       duration_flag("preemption-recovery",
@@ -193,7 +194,7 @@ OptionFlags preemption_options() {
                     [](Options& to) -> Duration& { return to.policy.preemption.recovery; },
                     {Duration{}, kMost}),
       count_flag("preemption-agents-max",
-                 "Number of agents whose victims are compared for one task.",
+                 "Number of agents to compare when choosing what to preempt for one task.",
                  [](Options& to) -> std::uint32_t& { return to.policy.preemption.agents_max; },
                  {1, PreemptionOptions::kAgentsMax}),
   };
@@ -221,15 +222,15 @@ OptionFlags namespace_options() {
   return {
       {{.name = "secrets-key",
         .value = "FILE",
-        .help = "File with the key that encrypts the secrets of services in the registry: a line "
-                "of at least 32 random characters. All masters need the same key. A single master "
+        .help = "File with the key that encrypts service secrets in the registry: a line of at "
+                "least 32 random characters. All masters need the same key. A single master "
                 "creates the file.",
         .standard = "secrets.key in --work-dir; with --store, none"},
        read_secrets_key,
        [](const Options& options) { return options.secrets_key; }},
       duration_flag("services-drain-timeout",
-                    "Time that a drain waits for instances of namespaces to move. With `at_least` "
-                    "it can wait longer.",
+                    "Time that a drain waits for service instances in namespaces to move. With "
+                    "`at_least` it can wait longer.",
                     [](Options& to) -> Duration& { return to.services_drain_timeout; },
                     {seconds(1), days(1)}),
       {{.name = "private-network-range",
@@ -272,10 +273,11 @@ OptionFlags usage_options() {
                          "each task, for `meseta usage` and `meseta scenario from`.",
                  .standard = "no record"},
                 [](Options& to) -> std::string& { return to.usage_dir; }),
-      bytes_flag("usage-max-size",
-                 "Size of the usage record at which its oldest files are removed.",
-                 [](Options& to) -> std::int64_t& { return to.usage_bytes_max; },
-                 {16U << 10U, 8ULL << 30U}),
+      bytes_flag(
+          "usage-max-size",
+          "Maximum size of the usage record. When it is reached, the oldest files are removed.",
+          [](Options& to) -> std::int64_t& { return to.usage_bytes_max; },
+          {16U << 10U, 8ULL << 30U}),
       count_flag("usage-max-queue",
                  "Maximum number of task starts and ends that wait to be written to disk. Any more "
                  "are dropped, which leaves a gap in the record.",

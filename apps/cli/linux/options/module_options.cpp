@@ -106,13 +106,12 @@ OptionFlags daemon_module_options() {
                     .help = "Modules that change or watch tasks and agents, in this order.",
                     .standard = "none"},
                    read_hooks, show_nothing),
-       parsed_flag(
-           {.name = "http-authenticators",
-            .value = "NAME,...",
-            .help =
-                "Modules that authenticate clients, in this order, after the list of credentials.",
-            .standard = "none"},
-           read_authenticators, show_nothing)});
+       parsed_flag({.name = "http-authenticators",
+                    .value = "NAME,...",
+                    .help = "Modules that authenticate clients, in this order, after the "
+                            "credentials list has been checked.",
+                    .standard = "none"},
+                   read_authenticators, show_nothing)});
 }
 
 OptionFlags agent_module_options() {
@@ -120,15 +119,15 @@ OptionFlags agent_module_options() {
       kModulesGroup,
       {per_agent<ResourceEstimator>(
            "resource-estimator",
-           "Module that says which unused resources are offered as revocable.",
+           "Module that determines which unused resources are offered as revocable.",
            [](Daemon::Options & o) -> auto& { return o.oversubscription.estimator; }),
        duration_flag("oversubscribed-resources-interval",
-                     "Interval between calls of the resource estimator.", estimate_interval,
+                     "Interval between calls to the resource estimator.", estimate_interval,
                      {Duration{}, days(1)}),
        per_agent<QosController>(
            "qos-controller", "Module that kills tasks with revocable resources to protect others.",
            [](Daemon::Options & o) -> auto& { return o.oversubscription.controller; }),
-       duration_flag("qos-correction-interval-min", "Interval between calls of the QoS controller.",
+       duration_flag("qos-correction-interval-min", "Interval between calls to the QoS controller.",
                      correction_interval, {Duration{}, days(1)})});
 }
 

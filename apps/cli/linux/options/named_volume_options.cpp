@@ -22,9 +22,10 @@ OptionFlags named_volume_options() {
       duration_flag("docker-volume-plugin-timeout",
                     "Time to wait for each response from a volume plugin.", volume_plugin_timeout,
                     {milliseconds(1), minutes(60)}),
-      bool_flag("docker-volume-chown",
-                "Make the task's user the owner of the top folder of a plugin's writable volume.",
-                volume_chown),
+      bool_flag(
+          "docker-volume-chown",
+          "Make the task's user the owner of the top-level folder in each writable plugin volume.",
+          volume_chown),
       text_flag({.name = "docker-volume-user-options",
                  .value = "KEY,...",
                  .help = "The driver_options that tasks of non-root users can set."},

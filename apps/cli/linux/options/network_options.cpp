@@ -56,7 +56,7 @@ Result<void> read_hostname(const std::string& text, Daemon::Options& to) {
                                  [](char c) { return c <= ' ' || c == '\x7f' || c == '/'; });
   if (text.empty() || text.size() > kHostnameMax || !good) {
     return invalid_value("--hostname", text,
-                         "1 to 253 bytes without spaces, control characters and '/'");
+                         "1 to 253 bytes without spaces, control characters or '/'");
   }
   to.hostname = text;
   return {};
@@ -90,7 +90,7 @@ OptionFlags network_options() {
           parsed_flag({.name = "advertise-ip",
                        .value = "ADDRESS",
                        .help = "IPv4 address at which others reach this daemon, behind NAT or a "
-                               "proxy. It is also the default of --hostname.",
+                               "proxy. It is also the default for --hostname.",
                        .standard = "the value of --ip"},
                       read_advertised_ip, [](const Daemon::Options& o) { return o.advertise_ip; }),
           parsed_flag({.name = "advertise-port",
@@ -107,14 +107,14 @@ OptionFlags network_options() {
               read_hostname, [](const Daemon::Options& o) { return o.hostname; }),
           parsed_flag({.name = "domain-socket-location",
                        .value = "FILE",
-                       .help = "Unix socket to listen on as well. Only the user that runs the "
+                       .help = "Additional Unix socket to listen on. Only the user that runs the "
                                "daemon, and root, can connect to it.",
                        .standard = "none"},
                       read_socket_file, [](const Daemon::Options& o) { return o.socket_file; }),
           count_flag("max-connections",
-                     "Maximum number of open connections, as far as the open file limit allows. "
-                     "Above it, an idle connection is closed. A master with this many agents and "
-                     "frameworks refuses more, but still serves operators.",
+                     "Maximum number of open connections, subject to the open file limit. Above "
+                     "this number, an idle connection is closed. A master with this many agents "
+                     "and frameworks refuses more, but still serves operators.",
                      connections_max, {1, 1'000'000}),
       });
 }

@@ -157,17 +157,18 @@ OptionFlags allocation_options() {
                   [](const Options& o) { return o.policy.allocator.policy.str(); }),
       parsed_flag({.name = "roles",
                    .value = "ROLE,...",
-                   .help = "The only roles, besides *, that frameworks can have, and that can get "
-                           "a weight or a quota.",
+                   .help = "Allowed roles, besides *. Only these roles can be used by frameworks "
+                           "or be given a weight or a quota.",
                    .standard = "any role"},
                   read_listed_roles, show_nothing),
-      parsed_flag({.name = "weights",
-                   .value = "ROLE=N,...",
-                   .help = "Weights of roles. A role with the weight 2 gets twice the share of a "
-                           "role with the weight 1.",
-                   .range = "0.001 to 1048.576",
-                   .standard = "1 for each role"},
-                  read_weights, show_nothing),
+      parsed_flag(
+          {.name = "weights",
+           .value = "ROLE=N,...",
+           .help =
+               "Role weights. A role with weight 2 gets twice the share of a role with weight 1.",
+           .range = "0.001 to 1048.576",
+           .standard = "1 for each role"},
+          read_weights, show_nothing),
       parsed_flag({.name = "fair-sharing-excluded-resource-names",
                    .value = "NAME,...",
                    .help = "Resources that do not count towards the share of a role or framework.",
@@ -180,8 +181,9 @@ OptionFlags single_offer_options() {
   return {
       parsed_flag({.name = "min-allocatable-resources",
                    .value = "TEXT",
-                   .help = "Smallest offer to make, as alternatives, unless a framework sets its "
-                           "own or has a demand. mem and disk are in MB."},
+                   .help = "Minimum resources in an offer, as alternatives separated by '|'. This "
+                           "does not apply to a framework that sets its own minimum or has a "
+                           "demand. mem and disk are in MB."},
                   read_smallest_offers, show_smallest_offers),
       parsed_flag({.name = "max-offer",
                    .value = std::string(kEntries),

@@ -41,15 +41,16 @@ OptionFlags rate_flags(const std::string& way, const std::string& verb) {
   const std::string per_cpu = way + "-rate-per-cpu";
   const std::string bytes = "Bytes per second that a container can " + verb;
   return {
-      bytes_flag(way + "-rate-limit-per-container", bytes + ". 0: no limit.",
+      bytes_flag(way + "-rate-limit-per-container", bytes + ". 0 means no limit.",
                  rate_part<Way, &BandwidthLimit::per_container>, kRates),
-      or_automatic<Way>(bytes_flag(per_cpu, bytes + " for each of its CPUs, or auto. 0: no limit.",
+      or_automatic<Way>(bytes_flag(per_cpu,
+                                   bytes + " for each of its CPUs, or auto. 0 means no limit.",
                                    rate_part<Way, &BandwidthLimit::per_cpu>, kRates)),
       bytes_flag("minimum-" + way + "-rate-limit",
-                 "Lowest limit that --" + per_cpu + " gives a container. 0: no bound.",
+                 "Lowest limit that --" + per_cpu + " gives a container. 0 means no bound.",
                  rate_part<Way, &BandwidthLimit::min>, kRates),
       bytes_flag("maximum-" + way + "-rate-limit",
-                 "Highest limit that --" + per_cpu + " gives a container. 0: no bound.",
+                 "Highest limit that --" + per_cpu + " gives a container. 0 means no bound.",
                  rate_part<Way, &BandwidthLimit::max>, kRates),
   };
 }
@@ -58,19 +59,19 @@ OptionFlags rate_flags(const std::string& way, const std::string& verb) {
 
 OptionFlags port_mapping_options() {
   const OptionFlags general{
-      text_flag(
-          {.name = "eth0-name",
-           .value = "NAME",
-           .help = "Link whose address containers share, for the network/port_mapping isolator.",
-           .standard = "the link of the default route"},
-          public_link),
+      text_flag({.name = "eth0-name",
+                 .value = "NAME",
+                 .help = "Network interface whose address containers share, for the "
+                         "network/port_mapping isolator.",
+                 .standard = "the interface of the default route"},
+                public_link),
       count_flag("ephemeral-ports-per-container",
-                 "Number of ports for the outgoing connections of a container, a power of two. "
-                 "They come from the ephemeral_ports resource.",
+                 "Number of ports for each container's outgoing connections. It must be a power of "
+                 "two. The ports come from the ephemeral_ports resource.",
                  ephemeral_block, {port_mapping::kEphemeralPortsMin, port_mapping::kPorts / 2}),
       bytes_flag("network-link-speed",
-                 "Bytes per second that auto divides among the CPUs. 0: use the speed that the "
-                 "link reports.",
+                 "Link speed in bytes per second, which a per-CPU rate limit of auto divides among "
+                 "the CPUs. 0 uses the speed that the link reports.",
                  link_speed, kRates),
       bool_flag("network-enable-rate-statistics", "Report percentiles of traffic rates.",
                 samples_rates),

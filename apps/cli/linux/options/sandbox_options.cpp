@@ -56,8 +56,8 @@ std::string show_headroom(const Daemon::Options& options) {
 // Mesos and earlier releases accept them.
 OptionFlag delay_flag() {
   OptionFlag flag = duration_flag("gc-delay",
-                                  "Longest time to keep the sandbox of an ended task. It gets "
-                                  "shorter as the disk fills up, down to one minute.",
+                                  "Maximum time to keep the sandbox of an ended task. The time "
+                                  "decreases as the disk fills up, down to one minute.",
                                   sandbox_delay, {Duration{}, days(365)});
   flag.read = [read = std::move(flag.read)](const std::string& text,
                                             Daemon::Options& to) -> Result<void> {
@@ -85,16 +85,15 @@ OptionFlags sandbox_options() {
               "Maximum size of a task's stderr. When it is reached, the older half is removed.",
               stderr_size, {4'096, kSizeMax}),
           count_flag("max-completed-executors-per-framework",
-                     "Number of ended executors of each framework that the /state endpoint lists. "
-                     "It lists at most 1000 in all.",
+                     "Number of ended executors per framework that the /state endpoint lists. It "
+                     "lists at most 1000 in total.",
                      executors_listed, {0, 1'000'000}),
-          bytes_flag(
-              "fetcher-cache-size",
-              "Maximum size of the cache of fetched files, for each user. 0 disables the cache.",
-              cache_size, {0, kSizeMax}),
+          bytes_flag("fetcher-cache-size",
+                     "Maximum size of the fetcher cache, per user. 0 disables the cache.",
+                     cache_size, {0, kSizeMax}),
           text_flag({.name = "fetcher-cache-dir",
                      .value = "DIR",
-                     .help = "Folder of the cache of fetched files.",
+                     .help = "Folder for the fetcher cache.",
                      .standard = "a folder in --work-dir"},
                     cache_folder),
           text_flag({.name = "hadoop-home",

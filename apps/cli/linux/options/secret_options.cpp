@@ -43,23 +43,25 @@ Result<void> read_secrets_tmpfs(const std::string& folder, Daemon::Options& to) 
 }  // namespace
 
 OptionFlags secret_options() {
-  return {parsed_flag({.name = "secrets-dir",
-                       .value = "DIR",
-                       .help = "Folder of the secrets that tasks name, each in the file ROLE/NAME. "
-                               "Only its owner and group may have access.",
-                       .standard = "none"},
-                      read_secrets_folder, show_nothing),
-          parsed_flag(
-              {.name = "secret-resolver",
-               .value = "NAME",
-               .help = "Module that gets the secrets that tasks name, instead of --secrets-dir.",
-               .standard = "none"},
-              read_secret_resolver, show_nothing),
-          parsed_flag({.name = "secrets-tmpfs",
-                       .value = "DIR",
-                       .help = "Folder in memory for the secret files of running containers."},
-                      read_secrets_tmpfs,
-                      [](const Daemon::Options& o) { return o.sandboxes.secrets_tmpfs; })};
+  return {
+      parsed_flag({.name = "secrets-dir",
+                   .value = "DIR",
+                   .help = "Folder with the secrets that tasks refer to, each in a file named "
+                           "ROLE/NAME. Only the folder's owner and group may have access.",
+                   .standard = "none"},
+                  read_secrets_folder, show_nothing),
+      parsed_flag(
+          {.name = "secret-resolver",
+           .value = "NAME",
+           .help =
+               "Module that looks up the secrets that tasks refer to, instead of --secrets-dir.",
+           .standard = "none"},
+          read_secret_resolver, show_nothing),
+      parsed_flag({.name = "secrets-tmpfs",
+                   .value = "DIR",
+                   .help = "Memory-backed folder for the secret files of running containers."},
+                  read_secrets_tmpfs,
+                  [](const Daemon::Options& o) { return o.sandboxes.secrets_tmpfs; })};
 }
 
 }  // namespace meseta::cli

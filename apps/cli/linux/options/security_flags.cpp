@@ -84,8 +84,8 @@ CommandLine with_flag_lists(CommandLine line, std::initializer_list<List> lists)
 
 tl::unexpected<Refusal> without_credentials(const std::string& flag) {
   return refuse("--" + flag +
-                ": no client could authenticate; add --credentials, or for an agent "
-                "--http-credentials, or a module with --http-authenticators");
+                ": no client could authenticate; add --credentials (--http-credentials on an "
+                "agent), or a module with --http-authenticators");
 }
 
 Result<void> read_principals(const Flags& flags, const std::string& flag, const Security& security,
@@ -110,7 +110,8 @@ Result<void> read_sites(const Flags& flags, const std::string& flag,
   for (std::string site; std::getline(list >> std::ws, site, ','); to.push_back(site)) {
     if (site != "*" && !is_valid(site)) return invalid_value("--" + flag, site, example);
     if (to.size() == kSitesMax)
-      return refuse("--" + flag + ": too many; expected at most " + std::to_string(kSitesMax));
+      return refuse("--" + flag + ": too many entries; expected at most " +
+                    std::to_string(kSitesMax));
   }
   return {};
 }
@@ -307,13 +308,14 @@ std::vector<Flag> exposure_flags() {
   flags.push_back(
       {.name = "allowed-hosts",
        .value = "NAMES",
-       .help = "Names that clients may use for this process, besides its hostname, localhost and "
-               "IP addresses. At most 100, separated by commas. '*' means every name.",
+       .help =
+           "Hostnames that clients may use to reach this process, besides its hostname, localhost "
+           "and IP addresses. At most 100, separated by commas. '*' means every name.",
        .standard = "none on loopback without TLS, else '*'"});
   flags.push_back({.name = "allowed-origins",
                    .value = "URLS",
-                   .help = "Web sites that may read pages with jsonp, besides this process and its "
-                           "masters. At most 100, separated by commas. '*' means every site.",
+                   .help = "Web sites that may read endpoints with JSONP, besides this process and "
+                           "its masters. At most 100, separated by commas. '*' means every site.",
                    .standard = "none"});
   return flags;
 }

@@ -14,7 +14,7 @@ CommandLine with_store_flags(CommandLine line) {
       {.name = "store-ca-file",
        .value = "FILE",
        .help = "CA certificates used to verify etcd, in PEM.",
-       .standard = "those that this machine trusts"},
+       .standard = "the CAs that this machine trusts"},
       {.name = "store-cert-file",
        .value = "FILE",
        .help = "Certificate to present to etcd, in PEM.",

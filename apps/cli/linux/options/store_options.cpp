@@ -37,9 +37,9 @@ OptionFlags store_options() {
   OptionFlag url =
       parsed_flag({.name = "store",
                    .value = "URL",
-                   .help = "Keep election and registry in ZooKeeper or etcd: "
-                           "zk://[USER:PASSWORD@]HOST:PORT,.../PATH, the same with etcd://, or "
-                           "file://PATH of a file with that text.",
+                   .help = "Use ZooKeeper or etcd for leader election and the registry. The URL is "
+                           "zk://[USER:PASSWORD@]HOST:PORT,.../PATH, an etcd:// URL of the same "
+                           "form, or file://PATH for a file that contains the URL.",
                    .alias = "zk",
                    .standard = "SQLite in --work-dir"},
                   read_store_url, show_store_url);
@@ -66,7 +66,7 @@ Result<void> check_store_choice(const Flags& flags, const Daemon::Options& optio
     warn_if_given(flags, "leader-timeout", "with --store, use --session-timeout");
     if (!options.standby) return {};
     return refuse(
-        "--standby: it is for masters that share a folder; with --store, leave it out and give "
+        "--standby: applies only to masters that share a folder; with --store, omit it and give "
         "each master its own --work-dir");
   }
   warn_if_given(flags, "session-timeout", "it needs --store; with --standby, use --leader-timeout");
@@ -74,7 +74,7 @@ Result<void> check_store_choice(const Flags& flags, const Daemon::Options& optio
   // If the value comes from an environment variable, only warn, because the variable may be meant
   // for a Mesos master on this machine.
   if (!flags.source("quorum").ends_with("_QUORUM")) {
-    return refuse("--quorum: it needs --store; add --store, or remove --quorum");
+    return refuse("--quorum: requires --store; add --store, or remove --quorum");
   }
   warn_if_given(flags, "quorum", "it needs --store");
   return {};

@@ -19,7 +19,8 @@ Result<void> check_all_authenticate(const Security& security, bool is_master) {
     if (!is_on) missing.emplace_back(flag);
   }
   if (missing.empty()) return {};
-  return refuse("--teams: a team could leave out its credential; add " + join_texts(missing, ", "));
+  return refuse("--teams: a team could bypass its limits by not authenticating; add " +
+                join_texts(missing, ", "));
 }
 
 }  // namespace
@@ -27,7 +28,7 @@ Result<void> check_all_authenticate(const Security& security, bool is_master) {
 Flag teams_flag() {
   return {.name = "teams",
           .value = "JSON",
-          .help = R"(Principals that get the limits of a team, such as {"ann": {"namespaces": )"
+          .help = R"(Principals to restrict as teams, such as {"ann": {"namespaces": )"
                   R"(["shop"]}}, or file://PATH. Give the same value to all masters and agents.)",
           .standard = "none",
           .group = "Authentication and authorization"};

@@ -81,12 +81,12 @@ OptionFlags v0_options() {
           parsed_flag({.name = "v0-networks",
                        .value = "CIDR,...",
                        .help = "Networks in which a v0 driver can claim an address other than the "
-                               "one it connects from, as behind NAT.",
+                               "one it connects from, for example behind NAT.",
                        .standard = "none"},
                       read_v0_networks, show_nothing),
           count_flag("v0-connections-max",
-                     "Maximum number of connections to v0 drivers, at most a quarter of the files "
-                     "that the daemon can open.",
+                     "Maximum number of connections to v0 drivers, capped at a quarter of the "
+                     "daemon's open file limit.",
                      v0_connections, {1, 1'000'000}),
           count_flag("v0-address-connections-max",
                      "Maximum number of connections to the v0 drivers at one IP address.",
@@ -99,10 +99,10 @@ OptionFlags v0_options() {
                      "Maximum size of the unsent messages for all v0 drivers. Above it, the driver "
                      "with the longest queue is disconnected.",
                      v0_queues, kQueueBytes),
-          duration_flag(
-              "v0-connect-timeout",
-              "Time to connect to a v0 driver, and to send the last messages of a connection.",
-              v0_connect_time, {milliseconds(1), minutes(10)}),
+          duration_flag("v0-connect-timeout",
+                        "Timeout for connecting to a v0 driver, and for sending the last messages "
+                        "before a connection closes.",
+                        v0_connect_time, {milliseconds(1), minutes(10)}),
       });
 }
 
@@ -115,8 +115,8 @@ OptionFlags master_v0_options() {
 OptionFlag java_library_option() {
   return parsed_flag({.name = "java-library",
                       .value = "FILE",
-                      .help = "The libmesos.so that tasks without an image find in "
-                              "MESOS_NATIVE_JAVA_LIBRARY, or none.",
+                      .help = "Path of the libmesos.so to set in MESOS_NATIVE_JAVA_LIBRARY for "
+                              "tasks without an image, or none.",
                       .standard = "Meseta's own library, if it is installed"},
                      read_java_library, [](const Daemon::Options& o) { return o.java_library; });
 }

@@ -52,7 +52,7 @@ Result<RegistryContent> source_content(const RegistryPlace& place, const Flags& 
   TRY(content);
   if (!content->moved_to.empty() && !flags.has("moved")) {
     return refuse(place.name() + ": the registry has moved to " + content->moved_to +
-                  "; use that place");
+                  "; use the new location");
   }
   if (content->identity.epoch == Epoch()) {
     return refuse(place.name() +
@@ -117,19 +117,23 @@ std::string on_hold_text(const std::set<std::string>& spaces, const HeldMaintena
   std::string text;
   if (!spaces.empty()) {
     text += "\nHeld namespaces: " + join_texts({spaces.begin(), spaces.end()}, ", ") +
-            ". A held namespace starts, stops and deletes nothing, and resumes by itself only if "
-            "everything matches the backup. Otherwise check the differences in `meseta ps`, and "
-            "use `meseta resume --with running` or `--with stored`. Job runs that were missed "
-            "since the backup are skipped.";
+            ". A held namespace does not start, stop or delete anything, and resumes automatically "
+            "only if everything matches the backup. Otherwise check the differences in `meseta "
+            "ps`, and use `meseta resume --with running` or `--with stored`. Job runs that were "
+            "missed since the backup are skipped.";
   }
   if (!held.drains.empty()) {
-    text += "\nAgents that are only deactivated, because their drains may be out of date: " +
-            join_texts(held.drains, ", ") + ". Use `meseta drain` or `meseta reactivate`.";
+    text +=
+        "\nThese agents are deactivated instead of drained, because their drains may be out of "
+        "date: " +
+        join_texts(held.drains, ", ") + ". Use `meseta drain` or `meseta reactivate`.";
   }
   if (!held.machines.empty()) {
-    text += "\nMachines that are only scheduled for maintenance, because they may be up again: " +
-            join_texts(held.machines, ", ") +
-            ". Use `meseta maintenance down` or `meseta maintenance cancel`.";
+    text +=
+        "\nThese machines are scheduled for maintenance instead of marked down, because they may "
+        "be up again: " +
+        join_texts(held.machines, ", ") +
+        ". Use `meseta maintenance down` or `meseta maintenance cancel`.";
   }
   return text;
 }
@@ -195,7 +199,7 @@ Result<std::string> copy_registry(const Flags& flags) {
   TRY(places);
   RegistryPlace& from = places->front();
   RegistryPlace& to = places->back();
-  if (from.name() == to.name()) return refuse(from.name() + ": FROM and TO are the same place");
+  if (from.name() == to.name()) return refuse(from.name() + ": FROM and TO are the same location");
   if (from.is_folder()) {
     // Check the source before it is locked, so that no lock file is created in a wrong folder.
     TRY(source_content(from, flags));
@@ -207,18 +211,18 @@ Result<std::string> copy_registry(const Flags& flags) {
   const std::string key = copy_secrets_key(from, to, content->entries);
   if (const auto marked = from.mark_moved(to.name(), content->identity.epoch); !marked) {
     return refuse(marked.error().message +
-                  "; the registry was copied, but masters can still use this place. If the two "
-                  "places differ, copy it again with --replace");
+                  "; the registry was copied, but masters can still use the old location. If the "
+                  "two locations differ, copy the registry again with --replace");
   }
   return "Copied " + registry_summary(*content) + " to " + to.name() + key +
-         "\nMasters now refuse " + from.name();
+         "\nMasters now refuse to use " + from.name();
 }
 
 template <Result<std::string> (*Act)(const Flags&)>
 Command registry_command(CommandLine line) {
   line.about +=
-      " A place is the --work-dir of the masters, or their --store: zk://..., etcd://..., or "
-      "file://PATH for a file that contains such a URL.";
+      " The location of a registry is the masters' --work-dir, or their --store: zk://..., "
+      "etcd://..., or file://PATH for a file that contains such a URL.";
   line.flags.push_back({.name = "request-timeout",
                         .value = std::string(kDuration),
                         .help = "How long to keep trying each ZooKeeper or etcd request.",
@@ -247,11 +251,12 @@ std::vector<Command> registry_commands() {
       registry_command<back_up_registry>(
           {.command = "registry backup",
            .argument = "PLACE FILE",
-           .summary = "Save the registry to a file, even while masters run.",
+           .summary = "Save the registry to a file, even while masters are running.",
            .about = "An earlier backup in FILE is replaced completely.",
-           .flags = {{.name = "moved",
-                      .help =
-                          "Back up the old copy in a place that the registry has moved from."}}}),
+           .flags =
+               {{.name = "moved",
+                 .help =
+                     "Back up the old copy that was left behind when the registry was moved."}}}),
       registry_command<restore_registry>(
           {.command = "registry restore",
            .argument = "FILE PLACE",
@@ -267,10 +272,10 @@ std::vector<Command> registry_commands() {
       registry_command<copy_registry>(
           {.command = "registry copy",
            .argument = "FROM TO",
-           .summary = "Move the registry to another place.",
+           .summary = "Move the registry to another location.",
            .about = "Stop all masters first; tasks keep running. Afterwards masters refuse to use "
-                    "FROM, so that the cluster never has two leaders. Between folders, secrets.key "
-                    "is copied too.",
+                    "FROM, so that the cluster never has two leaders. If FROM and TO are both "
+                    "folders, secrets.key is copied too.",
            .flags = {replace, yes_flag("registry copy")}})};
 }
 

@@ -190,7 +190,7 @@ Result<void> RegistryPlace::copy_key_from(const RegistryPlace& other) const {
   }
   std::error_code error;
   std::filesystem::copy_file(other.key_file(), name_ + kKeyFile, error);
-  if (error) return refuse("it cannot be copied: " + error.message());
+  if (error) return refuse("the key cannot be copied: " + error.message());
   return finish_write({});
 }
 

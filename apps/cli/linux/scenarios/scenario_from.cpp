@@ -36,10 +36,11 @@ Result<void> check_import_target(const std::string& path, const Flags& flags) {
   if (const auto prices = flags.get("prices")) sources.push_back(*prices);
   for (const std::string& source : sources) {
     if (!std::filesystem::equivalent(source, path, ignored)) continue;
-    return refuse("--out: '" + path + "' is one of the input files; expected another name");
+    return refuse("--out: '" + path + "' is one of the input files; choose another name");
   }
   if (flags.has("force")) return {};
-  return refuse("--out: '" + path + "' exists; expected another name, or --force to replace it");
+  return refuse("--out: '" + path +
+                "' already exists; choose another name, or add --force to replace it");
 }
 
 Result<planning::ImportOptions> import_options(const Flags& flags) {
@@ -107,7 +108,7 @@ Result<void> read_import_sources(const Flags& flags, planning::SnapshotReader& r
     TRY(roles);
     TRY(reader.add(*roles, "/roles"));
   } else if (flags.has("master") && flags.source("master").empty()) {
-    return refuse("--master is given together with files; expected one of them");
+    return refuse("expected either --master or input files, not both");
   }
   for (const std::string& path : files) TRY(reader.add_path(path));
   return {};
@@ -154,7 +155,7 @@ int scenario_without_verb(const Flags& /*flags*/) {
 
 std::vector<Command> scenario_commands() {
   static const CommandLine kGroup{.command = "scenario",
-                                  .summary = "Write a scenario of a real cluster."};
+                                  .summary = "Create a scenario from a real cluster."};
   static const CommandLine kFrom = MasterQuery::with_connection_flags(
       {.command = "scenario from",
        .argument = "FILE...",
@@ -173,9 +174,10 @@ std::vector<Command> scenario_commands() {
        .flags = {
            {.name = "out",
             .value = "FILE",
-            .help = "Scenario to write. The tasks of NAME.yaml are in NAME-tasks.csv.",
+            .help =
+                "Scenario file to write. For NAME.yaml, the tasks are written to NAME-tasks.csv.",
             .standard = kImportedFile},
-           {.name = "force", .help = "Replace these files if they exist."},
+           {.name = "force", .help = "Overwrite the output files if they exist."},
            {.name = "anonymous",
             .help = "Replace the names of agents, frameworks, roles, tasks and domains, as well as "
                     "attributes, labels and taints, with numbers. GPU models and some standard "

@@ -31,7 +31,7 @@ const services::ServiceStatus* canary_before(const services::ServiceStatus* serv
 std::string advice_on_failure(const services::ServiceStatus& failed) {
   const std::string& name = failed.name;
   if (failed.state == "waiting")
-    return name + " waits for a service or job that has failed; see `meseta ps`";
+    return name + " is waiting for a service or job that has failed; see `meseta ps`";
   return name + " has failed; see `meseta logs " + name + " --stderr`" +
          (failed.state == "paused" ? ", and `meseta rollback " + name + "`" : "");
 }
@@ -148,7 +148,7 @@ std::string ChangeGoal::deviation(const services::ServiceStatus* service, Target
   }
   const bool is_undone = service->failed && service->version < aim.version;
   if (service->version == aim.version || is_undone) return "";
-  return "has version " + std::to_string(service->version) + " now, not " +
+  return "is now at version " + std::to_string(service->version) + ", not " +
          std::to_string(aim.version);
 }
 

@@ -180,7 +180,7 @@ Command transfer_command(CommandLine line) {
                         .standard = "the only one"});
   line.flags.push_back({.name = "wait",
                         .value = std::string(kDuration),
-                        .help = "Time to wait until the instance runs again.",
+                        .help = "How long to wait for the instance to be running again.",
                         .range = Run == move_data ? "0s to 7d" : "1s to 7d",
                         .standard = kTransferWait});
   static const CommandLine kLine = with_scheduler_choice(std::move(line));
@@ -228,24 +228,24 @@ Command data_import_command() {
   return transfer_command<import_data>(
       {.command = "data import",
        .summary = "Replace the data of an instance with a tar archive.",
-       .about = "The archive is checked and measured first, so piped input is stored in TMPDIR. "
-                "Then the instance is stopped, and the archive is unpacked into a new volume on "
-                "its agent, a larger one if necessary. The previous volume is kept as an old copy. "
-                "In place of SERVICE you can name a volume of a Compose file, as with --volume.",
-       .flags = {
-           {.name = "file",
-            .value = "FILE",
-            .help = "The archive. It can be compressed.",
-            .standard = "the standard input"},
-           {.name = "volume",
-            .value = "NAME",
-            .help = "Replace only this volume of a Compose file, or this entry of `data.folders`.",
-            .standard = "everything that the archive covers"},
-           {.name = "unpacked-size",
-            .value = std::string(kBytes),
-            .help = "Space that the files need, such as 20GB. The archive is then sent at once, "
-                    "without a check.",
-            .standard = "measured from the archive"}}});
+       .about =
+           "The archive is checked and measured first, so piped input is stored in TMPDIR. Then "
+           "the instance is stopped, and the archive is unpacked into a new volume on its agent, "
+           "which is made larger if necessary. The previous volume is kept as an old copy. Instead "
+           "of SERVICE, you can name a volume from a Compose file, as with --volume.",
+       .flags = {{.name = "file",
+                  .value = "FILE",
+                  .help = "Archive to import, which may be compressed.",
+                  .standard = "the standard input"},
+                 {.name = "volume",
+                  .value = "NAME",
+                  .help = "Replace only this Compose volume, or this entry of `data.folders`.",
+                  .standard = "everything that the archive covers"},
+                 {.name = "unpacked-size",
+                  .value = std::string(kBytes),
+                  .help = "Space that the files need, such as 20GB. The archive is then sent "
+                          "immediately, without being checked first.",
+                  .standard = "measured from the archive"}}});
 }
 
 }  // namespace meseta::cli

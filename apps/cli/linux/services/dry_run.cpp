@@ -76,13 +76,14 @@ std::vector<Flag> dry_run_flags() {
   return {{.name = "require",
            .value = "NAME,...",
            .help = "Conditions that a dry run must meet to exit with status 0: fit (always "
-                   "required), no-preemption, survival, full-view. The status is 1 if one does not "
-                   "hold, and 4 if that is unknown.",
+                   "required), no-preemption, survival, full-view. The status is 1 if a condition "
+                   "is not met, and 4 if the result is unknown.",
            .standard = "fit"},
           {.name = "failure-domain",
            .value = "NAME",
-           .help = "What fails together in a dry run: agent, domain, region, zone or an attribute.",
-           .standard = "domain if there are several, else agent"},
+           .help = "Kind of failure domain whose loss a dry run simulates: agent, domain, region, "
+                   "zone or an attribute.",
+           .standard = "domain if there are several domains, otherwise agent"},
           {.name = "simulation-timeout",
            .value = std::string(kDuration),
            .help = "Time limit for the simulation in a dry run.",

@@ -28,9 +28,9 @@ void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunRepor
   std::string word = "unknown; the simulation timed out, see --simulation-timeout";
   if (dry_run.finished && dry_run.unfit_reasons.empty()) {
     to.fits = DryRunAnswer::Yes;
-    word = dry_run.unchecked.empty() ? "yes" : "if these exist, which was not checked";
+    word = dry_run.unchecked.empty() ? "yes" : "only if the following exist (not checked)";
   } else if (dry_run.finished && hides_victims && !dry_run.exceeds_team_limit) {
-    word = "unknown; only if the master preempts more than you can see";
+    word = "unknown; it fits only if the master preempts tasks that you cannot see";
   } else if (dry_run.finished) {
     to.fits = DryRunAnswer::No;
     word = "no";
@@ -96,8 +96,8 @@ DryRunReport report_of(const planning::DryRun& dry_run, const planning::ClusterI
   for (const std::string& gap : cluster.gaps) report.text += findings_text("Left out: " + gap);
   if (dry_run.lacks_abilities)
     report.text += findings_text(
-        "Left out: whether agents can run these services, which agents older than 0.4.0 do not "
-        "report");
+        "Left out: whether agents can run these services, because agents older than 0.4.0 do not "
+        "report their abilities");
   if (cluster.gaps.empty() && !dry_run.lacks_abilities) report.has_full_view = DryRunAnswer::Yes;
   report.text +=
       "Assumed: programs start and work, jobs finish, canaries are promoted, other frameworks "

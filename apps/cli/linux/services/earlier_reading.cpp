@@ -105,8 +105,8 @@ Result<StackFile> read_file_to_deploy(const Flags& flags, ServicesFile file) {
   const std::string inputs = join_texts((whole ? whole : alone)->further_inputs, ", ");
   const auto keeps_data = check_keeps_data(flags, whole, space);
   if (keeps_data) {
-    complain(without_controls(file.name + ": an earlier release left out " + inputs +
-                              ", which this update applies"));
+    complain(without_controls(file.name + ": this update applies " + inputs +
+                              ", which an earlier release ignored"));
   }
   // If the file alone does not match the deployment either, use the merged files. The deployment
   // may have been made from them, for example with `docker compose config`.

@@ -31,28 +31,26 @@ namespace {
 constexpr int kSignalStatusBase = 128;
 
 CommandLine exec_line() {
-  return {
-      .command = "exec",
-      .argument = "TASK",
-      .summary = "Run a command in the container of a running task.",
-      .about =
-          "The command has the files, network, limits and environment of the task. It ends when "
-          "this program or the task does. The exit status is that of the command, or 128 plus the "
-          "signal that ended it. "
-          "TASK can also be a service, for one of its instances, or SERVICE.NAME for a sidecar. "
-          "If several frameworks run a task with this id, --namespace or --framework must name "
-          "one.",
-      .flags = {{.name = "interactive",
-                 .help = "Pass the standard input on to the command.",
-                 .letter = "i"},
-                {.name = "tty", .help = "Give the command a terminal.", .letter = "t"},
-                {.name = "user",
-                 .value = "NAME",
-                 .help = "User to run the command as.",
-                 .standard = "the task's user"},
-                namespace_flag(),
-                framework_flag()},
-      .takes_command = true};
+  return {.command = "exec",
+          .argument = "TASK",
+          .summary = "Run a command in the container of a running task.",
+          .about =
+              "The command shares the task's files, network, limits and environment. It is stopped "
+              "when `meseta exec` or the task ends. The exit status is that of the command, or 128 "
+              "plus the signal that ended it. TASK can also be a service name, which selects one "
+              "of its instances, or SERVICE.NAME, which selects a sidecar. If several frameworks "
+              "run a task with this id, choose one with --namespace or --framework.",
+          .flags = {{.name = "interactive",
+                     .help = "Pass the standard input on to the command.",
+                     .letter = "i"},
+                    {.name = "tty", .help = "Give the command a terminal.", .letter = "t"},
+                    {.name = "user",
+                     .value = "NAME",
+                     .help = "User to run the command as.",
+                     .standard = "the task's user"},
+                    namespace_flag(),
+                    framework_flag()},
+          .takes_command = true};
 }
 
 // Returns an error that quotes the first line of the agent's response.
@@ -141,9 +139,9 @@ Result<ExecSession> exec_session(const Flags& flags) {
   auto task = task_to_enter(*master, flags);
   TRY(task);
   if (task->started && !task->ended && task->container.empty()) {
-    return refuse(
-        "the task '" + flags.argument() + "' runs, but its agent " + task->agent +
-        " reports no container; an early 0.1.0 cannot run commands in tasks, so upgrade the agent");
+    return refuse("the task '" + flags.argument() + "' is running, but its agent " + task->agent +
+                  " reports no container; early builds of 0.1.0 cannot run commands in tasks, so "
+                  "upgrade the agent");
   }
   if (task->ended || task->container.empty()) {
     return refuse("the task '" + flags.argument() +

@@ -52,7 +52,7 @@ class FolderLink final : public SchedulerLink {
     TRY(view);
     if (view->abandoned && !view->services.empty()) {
       view->problems = {
-          "no scheduler runs, so this may be out of date; start it with `meseta up -d`"};
+          "no scheduler is running, so this may be out of date; start one with `meseta up -d`"};
     }
     if (service.empty()) return view;
     std::erase_if(view->services, [&](const auto& one) { return one.name != service; });
@@ -111,7 +111,8 @@ class FolderLink final : public SchedulerLink {
   Result<StoredChange> submit(const RequestedChange& asked) override {
     TRY(folder_);
     if (!start_ && !folder_->has_scheduler()) {
-      return refuse("no scheduler runs in " + folder_->path() + "; start it with `meseta up -d`");
+      return refuse("no scheduler is running in " + folder_->path() +
+                    "; start one with `meseta up -d`");
     }
     forget_addressed_namespaces();
     ChangeRequest request{asked.change, asked.facts};

@@ -34,8 +34,8 @@ ChangeEnd confirmed_end(SchedulerLink& link, const RequestedChange& asked, Chang
 CommandLine with_wait(CommandLine line) {
   line.flags.push_back({.name = "wait",
                         .value = std::string(kDuration),
-                        .help = "Time to wait until the change is complete. With 0s, wait only "
-                                "until the scheduler has stored it.",
+                        .help = "How long to wait for the change to complete. With 0s, wait only "
+                                "until the scheduler has stored the change.",
                         .range = "0s to 7d",
                         .standard = kDefaultWait});
   return line;
@@ -69,7 +69,9 @@ Result<int> follow_change(SchedulerLink& link, const RequestedChange& asked, Dur
     if (!end && view->abandoned)
       return refuse("the scheduler has ended; continue with `meseta up`");
     if (!end && watch.elapsed() >= wait) {
-      end = {false, "not complete within --wait; the scheduler continues, see `meseta ps`"};
+      end = {false,
+             "the change did not complete within --wait; the scheduler is still working on it, see "
+             "`meseta ps`"};
     }
     const std::string new_lines =
         progress.next(goal.subjects_in(*view), watch.elapsed(), end.has_value());

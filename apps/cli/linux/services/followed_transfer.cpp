@@ -163,12 +163,14 @@ Result<int> FollowedTransfer::await_end(const std::string& broken) {
   if (has_failed) return report_failure(failure());
   if (!replaces_ && is_replaced) return report_failure("it was too late to cancel the move");
   if (!has_ended())
-    return report_failure("not complete within --wait; the scheduler continues, see `meseta ps`");
+    return report_failure(
+        "the transfer did not complete within --wait; the scheduler is still working on it, see "
+        "`meseta ps`");
   if (replaces_)
     complain(without_controls("the old copy stays on " + before_.hostname +
-                              " until `meseta data delete " + name_ + " --old`"));
+                              " until you run `meseta data delete " + name_ + " --old`"));
   return status_.state == "failing"
-             ? report_failure(name_ + " does not start; see `meseta ps " + name_ + "`")
+             ? report_failure(name_ + " is failing to start; see `meseta ps " + name_ + "`")
              : Met;
 }
 

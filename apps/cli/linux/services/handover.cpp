@@ -25,9 +25,10 @@ const CommandLine kHandoverLine{
     .command = "handover",
     .summary = "Hand the services of a state folder over to the cluster.",
     .about =
-        "The folder's schedulers end, and the leading master continues their framework as a "
-        "namespace. No instance is restarted. Afterwards commands on the folder use the namespace. "
-        "If it is interrupted, run it again. docs/reference/state_folders.md has the details.",
+        "The folder's schedulers exit, and the leading master takes over their framework as a "
+        "namespace. No instance is restarted. Afterwards, commands that refer to the folder use "
+        "the namespace. If the handover is interrupted, run the command again. "
+        "docs/reference/state_folders.md has the details.",
     .flags = {{.name = "namespace",
                .value = "NAME",
                .help = "Name of the new namespace.",
@@ -35,7 +36,7 @@ const CommandLine kHandoverLine{
                .standard = "the name of the framework"},
               {.name = "wait",
                .value = std::string(kDuration),
-               .help = "Time to wait until the folder's schedulers have ended. A scheduler that "
+               .help = "How long to wait for the folder's schedulers to exit. A scheduler that "
                        "keeps running cannot change anything.",
                .range = "0s to 7d",
                .standard = kDefaultHandoverWait},
@@ -61,7 +62,7 @@ Result<std::string> offer_services(NamespaceClient& masters, const StoredService
 
 Result<std::string> undo_handover(const HandoverFolder& folder, const Result<std::string>& trial,
                                   int status) {
-  if (!folder.begun()) return refuse("no handover of " + folder.path() + " has begun");
+  if (!folder.begun()) return refuse("no handover of " + folder.path() + " has been started");
   // Among the errors, only the statuses 400 and 409 prove that the cluster has not taken over the
   // services.
   if (!trial && status != 400 && status != 409) return trial;
@@ -70,14 +71,14 @@ Result<std::string> undo_handover(const HandoverFolder& folder, const Result<std
                   "' has already taken over the services; run `meseta handover`");
   }
   TRY(folder.thaw());
-  return folder.path() + " has its services again; start its scheduler with `meseta up -d`\n";
+  return folder.path() + " manages its services again; start its scheduler with `meseta up -d`\n";
 }
 
 Result<std::string> move_services(const HandoverFolder& folder, NamespaceClient& masters,
                                   Duration wait) {
   TRY(folder.freeze());
   if (!folder.end_schedulers(wait)) {
-    complain("warning: a scheduler of " + folder.path() + " has not ended; stop its process");
+    complain("warning: a scheduler of " + folder.path() + " has not exited; stop its process");
   }
   TRY(folder.seal());
   const auto stored = folder.load();
@@ -110,7 +111,7 @@ Result<std::string> hand_over(Flags flags) {
   const auto stored = folder->load();
   TRY(stored);
   if (!folder->begun() && (stored->state.services.empty() || stored->framework.id.empty())) {
-    return refuse("no services run from " + folder->path() +
+    return refuse("no services are running from " + folder->path() +
                   "; start them with `meseta up FILE --namespace NAME`");
   }
   const std::string space = flags.get("namespace").value_or(stored->framework.name);
@@ -128,7 +129,7 @@ Result<std::string> hand_over(Flags flags) {
   if (lines || !folder->begun()) return lines;
   return refuse(lines.error().message +
                 "; the instances keep running without a scheduler, so run `meseta handover` again, "
-                "or with --undo");
+                "or cancel it with --undo");
 }
 
 int handover(const Flags& flags) {

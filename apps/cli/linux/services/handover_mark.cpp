@@ -25,7 +25,8 @@ Result<std::optional<HandoverMark>> read_handover_mark(const std::string& folder
   std::istringstream lines(*text);
   std::getline(std::getline(lines, mark.space), mark.masters);
   if (is_name(mark.space) && !mark.masters.empty()) return mark;
-  return refuse(folder + "/namespace: expected a line with a namespace, and one with its masters");
+  return refuse(
+      folder + "/namespace: expected a namespace on the first line, and its masters on the second");
 }
 
 Result<void> write_handover_mark(const std::string& folder, const HandoverMark& mark) {

@@ -62,7 +62,8 @@ std::map<std::string, Result<std::string>> digests_of(const std::set<std::string
     for (; next != names.end() && lookups.size() < kLookupsAtOnceMax; ++next) {
       const std::string named = registry_named_by(*next);
       if (silent.contains(named) && !answering.contains(named)) {
-        digests.emplace(*next, refuse("its registry did not answer the request for another image"));
+        digests.emplace(
+            *next, refuse("its registry did not answer an earlier request for a different image"));
       } else {
         lookups.try_emplace(*next, *next, registry);
       }
@@ -79,12 +80,12 @@ std::map<std::string, Result<std::string>> digests_of(const std::set<std::string
 void warn_unresolved(const ChosenImage& image, const std::string& why,
                      const CurrentImage& present) {
   const bool keeps_image = present.name == image.name && !present.digest.empty();
-  complain(
-      without_controls("warning: " + image.service + ": cannot resolve the tag of " + image.name +
-                       " (" + why + "); " +
-                       (keeps_image ? "it keeps its image, which may be old"
-                                    : "each agent pulls it, so instances can differ. For an image "
-                                      "that is in no registry, add --pull missing")));
+  complain(without_controls(
+      "warning: " + image.service + ": cannot resolve the tag of " + image.name + " (" + why +
+      "); " +
+      (keeps_image ? "the service keeps its current image, which may be out of date"
+                   : "each agent pulls the tag itself, so instances may run different images. If "
+                     "the image is not in any registry, add --pull missing")));
 }
 
 // Warns about sidecars and steps that use the tag `latest`, because only the main program's image
@@ -98,8 +99,8 @@ void warn_of_unpinned_companions(const Flags& flags, const services::ServiceSpec
       continue;
     complain(without_controls("warning: " + spec.name + "." + one->name + ": an agent pulls " +
                               one->image +
-                              " only if it lacks it, so instances can differ; name a fixed tag "
-                              "or a digest"));
+                              " only if it has no local copy, so instances may run different "
+                              "images; use a fixed tag or a digest"));
   }
 }
 
@@ -115,15 +116,16 @@ Result<std::string> default_registry_in(const Flags& flags) {
 CommandLine with_image_flags(CommandLine line) {
   line.flags.push_back({.name = "pull",
                         .value = "WHEN",
-                        .help = "always: a new version runs the image that its tag currently "
-                                "points to. missing: it runs the image that an agent already has, "
-                                "and an agent pulls only if it lacks the image.",
-                        .standard = "as for the previous version, initially always"});
-  line.flags.push_back({.name = "docker-registry",
-                        .value = "HOST",
-                        .help = "Registry for images whose name has no registry, like the agent "
-                                "flag of the same name. MESETA_DOCKER_REGISTRY sets it, too.",
-                        .standard = kDockerHub});
+                        .help = "When to pull images. always: a new version runs the image that "
+                                "its tag currently points to. missing: an agent uses its local "
+                                "copy of the image, and pulls only if it has none.",
+                        .standard = "the previous version's setting, or always for a new service"});
+  line.flags.push_back(
+      {.name = "docker-registry",
+       .value = "HOST",
+       .help = "Registry to use when an image name does not include one, like the agent flag of "
+               "the same name. You can also set it with MESETA_DOCKER_REGISTRY.",
+       .standard = kDockerHub});
   return line;
 }
 

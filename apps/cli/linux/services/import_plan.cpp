@@ -57,9 +57,9 @@ Result<const FolderStatus*> folder_to_replace(const services::ServiceStatus& ser
   if (const auto* const one = folder_called(service, is_named ? facts.volume_name : service.name))
     return one;
   if (is_named) {
-    return refuse(
-        name + " has no volume '" + facts.volume_name + "'; " +
-        (service.folders.empty() ? "leave out --volume" : "it has " + folder_names_of(service)));
+    return refuse(name + " has no volume '" + facts.volume_name + "'; " +
+                  (service.folders.empty() ? "omit --volume"
+                                           : "its volumes are " + folder_names_of(service)));
   }
   if (service.folders.size() == 1) return &service.folders.front();
   return refuse(name + " has the volumes " + folder_names_of(service) +
@@ -77,8 +77,8 @@ Result<std::string> place_in_export(const FolderStatus& folder, const ArchiveCon
   if (names.empty() || folder.name.empty()) return "";
   if (names.size() == 1) return *names.begin() + "/data";
   return refuse("the archive is an export of the folders " +
-                join_texts(std::vector(names.begin(), names.end()), ", ") + ", and has no '" +
-                folder.name + "'");
+                join_texts(std::vector(names.begin(), names.end()), ", ") +
+                ", and does not contain '" + folder.name + "'");
 }
 
 // Returns true if `top`, the archive's only top folder, merely wraps the files and should be

@@ -34,11 +34,12 @@ constexpr std::size_t kListingsProblemMax = 1000;
 const CommandLine kListingsLine{
     .command = "listings",
     .argument = "FILE",
-    .summary = "Write the listings of a file, and reload the proxy when they change.",
+    .summary = "Write a file's listings, and reload the proxy when they change.",
     .about =
-        "Run it where the proxy is. It runs until it is stopped. An update kills a healthy "
-        "instance only after each connected client has reloaded without it. While no master "
-        "answers, the files stay as they are. docs/reference/service_network.md has an example.",
+        "Run this command on the proxy's machine. It keeps running until you stop it. An update "
+        "kills a healthy instance only after each connected client has reloaded its proxy without "
+        "that instance. While no master answers, the files stay as they are. "
+        "docs/reference/service_network.md has an example.",
     .flags = {{.name = "namespace",
                .value = "NAME",
                .help = "Namespace whose instances are listed.",

@@ -32,7 +32,8 @@ Result<void> LogChoice::check() const {
   const std::string name = "'" + without_controls(subject_.name) + "'";
   if (!subject_.status) return refuse(flag + "no scheduler reports " + name + "; see `meseta ps`");
   const services::ServiceStatus& status = *subject_.status;
-  if (subject_.run && !status.job) return refuse(flag + name + " is a service, and has no runs");
+  if (subject_.run && !status.job)
+    return refuse(flag + name + " is a service; only jobs have runs");
   if (!has_indexes(status))
     return refuse(flag + name + " has no indexes; only jobs and services with data have them");
   const services::JobRun* const latest = latest_run(status);
@@ -40,7 +41,7 @@ Result<void> LogChoice::check() const {
   const std::uint32_t number = subject_.run.value_or(runs);
   if (number > runs) {
     return refuse(flag + name + " has no run " + std::to_string(number) +
-                  (runs == 0 ? "" : "; its latest is " + std::to_string(runs)));
+                  (runs == 0 ? "" : "; its latest run is " + std::to_string(runs)));
   }
   std::uint32_t count = status.wanted;
   for (const auto& volume : status.volumes) count = std::max(count, volume.index + 1);
@@ -54,7 +55,7 @@ Result<void> LogChoice::check() const {
   if (latest != nullptr && number == runs) count = std::max(count, latest->instances);
   if (subject_.index && *subject_.index >= count) {
     return refuse("--index: " + name + " has no index " + std::to_string(*subject_.index) +
-                  "; it has " + std::to_string(count) + ", counted from 0");
+                  "; it has " + std::to_string(count) + ", numbered from 0");
   }
   if (latest == nullptr || has_spans) return {};
   if (number == runs && latest->ended == kTimeMax && status.instances.empty()) return {};
@@ -163,7 +164,7 @@ void LogChoice::hide_of_run(const std::vector<Launch>& all,
   }
   if (ended <= kEndedMax) return;
   complain("showing the last " + std::to_string(kEndedMax) + " of " + std::to_string(ended) +
-           " instances that have ended; name another with --index");
+           " instances that have ended; select others with --index");
 }
 
 std::vector<ServiceTask> LogChoice::tasks_of_run(const std::vector<ServiceTask>& listed) {

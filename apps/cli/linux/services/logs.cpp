@@ -30,13 +30,14 @@ const CommandLine kLogsLine{
     .argument = "TASK",
     .summary = "Print the output of a task, or of a service.",
     .about =
-        "A task's standard error goes to the standard error. If several tasks have this id, the "
-        "newest one is shown. If no task has it, and a service or job from `meseta up` has this "
-        "name, the output of its instances, with their sidecars and steps, is shown in "
-        "chronological order. SERVICE.NAME selects only that sidecar or step. For a job, the "
-        "latest run is shown, or its failed indexes if the run failed. TIME is a duration before "
-        "now such as 10m, seconds since 1970, or a time such as 2030-01-31T22:00:00Z. Such a time "
-        "can end after the day, the hour or the minute, and is local time unless it has a zone.",
+        "The task's standard error is written to standard error. If several tasks have this id, "
+        "the newest one is shown. If no task has this id, TASK can name a service or job from "
+        "`meseta up`. The output of its instances, including their sidecars and steps, is then "
+        "shown in chronological order. SERVICE.NAME selects only that sidecar or step. For a job, "
+        "the latest run is shown, or its failed indexes if the run failed. TIME is a duration such "
+        "as 10m (meaning 10 minutes ago), a Unix time in seconds, or a timestamp such as "
+        "2030-01-31T22:00:00Z. A timestamp can be shortened to the day, hour or minute, and is in "
+        "local time unless it includes a time zone.",
     .flags = {
         {.name = "follow",
          .help = "Print new output until the task or the job run ends. A service is followed until "
@@ -52,10 +53,14 @@ const CommandLine kLogsLine{
         {.name = "since", .value = "TIME", .help = "Print only lines from this time on."},
         {.name = "until", .value = "TIME", .help = "Print only lines up to this time."},
         {.name = "timestamps", .help = "Begin each line with its time, in UTC.", .letter = "t"},
-        {.name = "run", .value = "N", .help = "Print this run of a job.", .standard = "the latest"},
+        {.name = "run",
+         .value = "N",
+         .help = "Print the output of this job run.",
+         .standard = "the latest"},
         {.name = "index",
          .value = "N",
-         .help = "Print only this index of a job, or of a service with data."},
+         .help = "Print only the output of the instance with this index, for a job or a service "
+                 "with data."},
         namespace_flag(),
         framework_flag()}};
 
@@ -83,7 +88,7 @@ Result<LogOptions> log_options_in(const Flags& flags) {
                          "a duration such as 10m, or a time such as 2030-01-31T22:00:00Z");
   }
   if (options.since && options.until && *options.since > *options.until)
-    return refuse("expected a --since that is not later than --until");
+    return refuse("--since must not be later than --until");
   return options;
 }
 
@@ -224,7 +229,8 @@ Result<void> print_logs(const Flags& flags) {
   TRY(found);
   if (*found) return {};
   if (const auto& status = subject->status; status && (status->name == name || is_chosen))
-    return refuse(without_controls("the master knows no task of " + to_string(*status)));
+    return refuse(
+        without_controls("the master does not know of any task of " + to_string(*status)));
   if (!service->suggestion.empty() && !is_instance)
     return refuse(without_controls("unknown service '" + name + "'" + service->suggestion));
   const bool has_framework = is_instance

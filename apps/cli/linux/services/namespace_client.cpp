@@ -17,7 +17,7 @@ Flag namespace_flag() {
   return {
       .name = "namespace",
       .value = "NAME",
-      .help = "Namespace in which the cluster keeps the services. MESETA_NAMESPACE sets it, too.",
+      .help = "Namespace that the services belong to. You can also set it with MESETA_NAMESPACE.",
       .letter = "n",
       .standard = "none"};
 }
@@ -61,9 +61,9 @@ ErrorOr<Json> NamespaceClient::ask(HttpRequest request, const std::string& last)
     const bool missing = master_.status() == 404;
     unknown_ = missing && api::classify_error(answer.error().message) == ErrorKind::NotFound;
     if (!missing || unknown_) return answer;
-    return refuse_as(ErrorKind::Unsupported,
-                     "the master at " + master_.finder()->display_text() +
-                         " has no namespaces; with Mesos or an earlier Meseta, use a state folder");
+    return refuse_as(ErrorKind::Unsupported, "the master at " + master_.finder()->display_text() +
+                                                 " does not support namespaces; with Mesos or an "
+                                                 "earlier Meseta release, use a state folder");
   }
 }
 

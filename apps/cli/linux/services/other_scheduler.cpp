@@ -15,8 +15,8 @@ std::string framework_advice(Json framework) {
   const std::string who =
       "user " + text_in(framework, "user") + (host.empty() ? "" : " on " + host);
   return "another scheduler runs '" + text_in(framework, "name") + "', as " + who +
-         ". Use its state folder as that user, where `meseta handover` turns it into a namespace "
-         "that you can reach from any computer" +
+         ". Work in its state folder as that user; there, `meseta handover` moves the services to "
+         "a namespace that you can reach from any computer" +
          (is_set(framework, "connected")
               ? ""
               : ". If that folder is lost, `meseta teardown " + id + "` ends its tasks");

@@ -60,8 +60,8 @@ Result<std::string> namespace_of_project(const Flags& flags, const services::Sta
   if (runs_in(**other)) return earlier;
   return refuse("COMPOSE_PROJECT_NAME makes this the project '" + stack.project.name +
                 "', but an earlier release deployed it to the namespace " + earlier +
-                ", which has services that may be another project's; add -n " + earlier +
-                " if they are this project's, or else -n " + stack.space);
+                ", whose services may belong to another project; add -n " + earlier +
+                " if they belong to this project, or otherwise -n " + stack.space);
 }
 
 Result<bool> knows_projects(const Flags& flags, const std::string& space) {
@@ -120,7 +120,8 @@ Result<void> fit_to_cluster(const Flags& flags, StackFile& file) {
   TRY(knows);
   if (!*knows && file.compose_text.empty())
     return refuse(file.file.name +
-                  ": `project` needs masters that run 0.4.0 or later; give `up` the Compose file");
+                  ": `project` needs masters that run 0.4.0 or later; run `up` with the Compose "
+                  "file instead");
   if (!*knows) TRY(convert_for_earlier_master(flags, file));
   std::vector<std::string>& overrides = file.file.overrides;
   const auto sets_namespace = [](const std::string& one) { return one.starts_with("namespace="); };
@@ -167,7 +168,7 @@ std::vector<std::string> data_under_other_names(SchedulerLink& link, const servi
         std::ranges::none_of(view.services, has_data))
       continue;
     lines.push_back("the namespace " + stack.space + " gets empty volumes, while " + view.space +
-                    " has the same services with data; if that is this project, add -n " +
+                    " has the same services with data; if they belong to this project, add -n " +
                     view.space);
   }
   return lines;

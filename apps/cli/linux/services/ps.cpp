@@ -197,10 +197,11 @@ Command ps_command() {
        .argument = "SERVICE",
        .argument_optional = true,
        .summary = "List the services and jobs, or show one of them in detail.",
-       .about = "Without a namespace or a login it lists the state folder. If the default folder "
-                "has no services, it uses the only namespace that you may see. A SERVICE that the "
-                "default folder lacks is looked up in the namespaces. With --master or a login it "
-                "lists all namespaces that you may see, unless you or the login name one.",
+       .about = "Without a namespace or a login, the command lists the services in the state "
+                "folder. If the default folder has no services and only one namespace is visible "
+                "to you, it uses that namespace. A SERVICE that is not in the default folder is "
+                "looked up in the namespaces. With --master or a login, it lists all namespaces "
+                "visible to you, unless you or your login specify one.",
        .flags = {{.name = "advise",
                   .help = "List the CPU and memory requests that are far above, or too close to, "
                           "the usage in the last day."}}});

@@ -99,7 +99,7 @@ Result<SandboxSearch::Found> SandboxSearch::find(const std::string& executor,
   const std::string what = "the output of '" + executor + "'";
   std::string text = "no connected agent has " + what;
   if (!failure.empty()) {
-    text = "no agent has sent " + what + "; " + failure;
+    text = "no agent returned " + what + "; " + failure;
   } else if (is_named) {
     text = "the agent " + hostname + " no longer has " + what;
   } else if (!hostname.empty()) {

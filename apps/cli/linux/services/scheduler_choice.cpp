@@ -53,7 +53,7 @@ Result<MasterQuery> marked_masters(const Flags& flags, const HandoverMark& mark,
   const std::string conflict =
       without_controls("the services of the state folder use the master " + mark.masters +
                        ", but " + flags.source("master") + " is " + shown_masters(flags) +
-                       "; only --master and --namespace choose another cluster");
+                       "; to use another cluster, name it with --master or --namespace");
   if (has_file) return refuse(conflict);
   complain("warning: " + conflict);
   return MasterQuery::of(flags, mark.masters);
@@ -99,7 +99,7 @@ std::string missing_namespace_text(const Flags& flags) {
   }
   return (follows_login(flags) ? "this command needs" : "--master needs") +
          std::string(" --namespace here; ") +
-         (names.empty() ? "`meseta ps --master` lists them" : namespace_advice(names));
+         (names.empty() ? "`meseta ps --master` lists the namespaces" : namespace_advice(names));
 }
 
 ChosenLink only_scheduler_of(const Flags& flags, const SoughtScheduler& sought) {
@@ -186,7 +186,7 @@ Result<std::optional<NamespaceClient>> chosen_namespace(const Flags& flags,
     if (!flags.has(name)) continue;
     return refuse("--" + name + " is for a scheduler with a state folder, but " +
                   (named->name.empty() ? "the file" : named->source) + " names the namespace " +
-                  space + ", which the masters run; remove one of them");
+                  space + ", which the masters run; remove either the flag or the namespace");
   }
   auto master = MasterQuery::of(flags);
   TRY(master);

@@ -25,16 +25,14 @@ std::string variable(const char* name) {
 CommandLine with_state_folder(CommandLine line) {
   line.flags.push_back({.name = "framework",
                         .value = "NAME",
-                        .help = "Without a namespace: name of the scheduler's framework. Each name "
-                                "has its own services.",
+                        .help = "Name of the scheduler's framework, when no namespace is used. "
+                                "Each name has its own services.",
                         .standard = services::kFrameworkName});
-  line.flags.push_back(
-      {.name = "state-dir",
-       .value = "DIR",
-       .help =
-           "Without a namespace: folder with the state of the scheduler. MESETA_STATE_DIR sets it, "
-           "too.",
-       .standard = "~/.local/state/meseta/NAME"});
+  line.flags.push_back({.name = "state-dir",
+                        .value = "DIR",
+                        .help = "Folder for the scheduler's state, when no namespace is used. You "
+                                "can also set it with MESETA_STATE_DIR.",
+                        .standard = "~/.local/state/meseta/NAME"});
   return line;
 }
 
@@ -95,7 +93,7 @@ void warn_of_other_master(const Flags& flags, const StateFolder& folder) {
   if (used.empty() || share_a_master(used, meant)) return;
   complain(without_controls("warning: the services of " + folder.path() + " use the master " +
                             used + ", but MESETA_MASTER is " + meant +
-                            "; only --state-dir and --framework choose other services"));
+                            "; to work with other services, use --state-dir or --framework"));
 }
 
 }  // namespace meseta::cli

@@ -59,7 +59,7 @@ Result<void> add_number(const Flags& flags, services::Change& change) {
   const auto text = flags.get(name);
   if (!text) return {};
   if (change.subjects.size() != 1)
-    return refuse("--" + name + " is for one service, not for several");
+    return refuse("--" + name + " can be used with only one service at a time");
   const auto number = parse_number("--" + name, *text, of_version ? 1 : 0, UINT32_MAX);
   TRY(number);
   services::Change::Subject& subject = change.subjects.front();
@@ -85,11 +85,11 @@ Result<void> guard_data(const Flags& flags, SchedulerLink& link, const services:
   TRY(view);
   const auto index = flags.get("index");
   const bool deletes = change.kind == ChangeKind::DeleteData;
-  Loss loss{.action = (deletes ? "Delete " : "Give up ") +
+  Loss loss{.action = (deletes ? "Delete " : "Abandon ") +
                       std::string(flags.has("old") ? "the old copies of " : "") +
                       (index ? "volume " + *index : "all volumes") + " of " + flags.argument() +
                       " in " + link.description() + " for good",
-            .consequence = deletes ? "permanently deletes" : "gives up"};
+            .consequence = deletes ? "permanently deletes" : "abandons"};
   std::vector<HeldData> held;
   for (const services::ServiceStatus& service : view->services)
     std::ranges::move(volumes_of(view->space, service), std::back_inserter(held));
@@ -239,7 +239,7 @@ std::vector<Flag> data_change_flags(std::string_view command) {
            .value = "N",
            .help = "Number of the volume, as in `meseta data list`.",
            .standard = "all volumes of the service"},
-          {.name = "old", .help = "Only the old copies left by moves and imports."},
+          {.name = "old", .help = "Apply only to the old copies left by moves and imports."},
           yes_flag(command)};
 }
 
@@ -279,8 +279,8 @@ std::vector<Command> service_change_commands() {
           {.command = "rollback",
            .argument = "SERVICE",
            .summary = "Return a service to its last good version.",
-           .about = "After a complete update, that is the version before it, so a second rollback "
-                    "undoes the first.",
+           .about = "After a completed update, the last good version is the previous one, so a "
+                    "second rollback undoes the first.",
            .flags = {{.name = "to",
                       .value = "N",
                       .help = "Version to return to, as in `meseta history`.",
@@ -308,16 +308,16 @@ std::vector<Command> service_change_commands() {
       change_command<ChangeKind::DeleteData>(
           {.command = "data delete",
            .argument = "SERVICE",
-           .summary = "Delete the data of a service for good.",
+           .summary = "Permanently delete a service's data.",
            .about = "Stop its instances first, with `meseta down` or `meseta scale`. With --old "
                     "they can keep running.",
            .flags = data_change_flags("data delete")}),
       change_command<ChangeKind::ForgetData>(
           {.command = "data forget",
            .argument = "SERVICE",
-           .summary = "Give up the data of a service on an agent that is lost.",
-           .about = "The instance starts again with an empty volume, or in the folder of another "
-                    "agent. Nothing is deleted on the agent.",
+           .summary = "Abandon a service's data on a lost agent.",
+           .about = "The instance starts again with an empty volume, or with a folder on another "
+                    "agent. Nothing is deleted on the lost agent.",
            .flags = data_change_flags("data forget")})};
 }
 

@@ -68,7 +68,7 @@ Result<std::string> TagLookup::finish(Duration timeout) const {
   if (const std::size_t at = answer.find(kAgentFlag); at != std::string::npos) {
     answer.replace(at, kAgentFlag.size(), "~/.docker/config.json");
   }
-  return refuse(answer.empty() ? "meseta-pull has failed" : answer);
+  return refuse(answer.empty() ? "meseta-pull failed" : answer);
 }
 
 }  // namespace meseta::cli

@@ -180,9 +180,10 @@ bool TaskLines::print_merged(const std::vector<TaskLines*>& all) {
 
 std::string no_times_text(const std::string& task, const LogOptions& options) {
   const std::string flag = options.since ? "--since" : options.until ? "--until" : "--timestamps";
-  return without_controls(flag + ": the output of '" + task + "' has no timestamps" +
-                          (options.has_window() ? ", and is left out" : "") +
-                          "; the task was started by an earlier release, or its agent runs one");
+  return without_controls(
+      flag + ": the output of '" + task + "' has no timestamps" +
+      (options.has_window() ? ", and is left out" : "") +
+      "; the task was started by an earlier release, or its agent runs an earlier release");
 }
 
 }  // namespace meseta::cli

@@ -41,20 +41,21 @@ const CommandLine kUpLine{
     .command = "up",
     .argument = "FILE",
     .argument_optional = true,
-    .summary = "Run the services and jobs of a file, and keep them running.",
+    .summary = "Run the services and jobs in a file, and keep them running.",
     .about =
-        "With a namespace, the cluster keeps the services, and `up` follows the change until it is "
-        "complete. The exit status is 1 if that fails. Without a namespace or a login, the first "
-        "`up` is the scheduler, and runs until `meseta down` or Ctrl-C; with --detach, it runs in "
-        "the background. Services keep running after Ctrl-C, and `meseta up` without a file "
-        "continues to watch them. If there are none to watch, it uses the Compose file in the "
-        "current folder. A Compose file is merged with its override files and converted first. "
-        "docs/services/README.md has an example.",
+        "With a namespace, the cluster manages the services, and `up` follows the change until it "
+        "is complete. The exit status is 1 if the change fails. Without a namespace or a login, "
+        "the first `up` becomes the scheduler, and runs until `meseta down` or Ctrl-C; with "
+        "--detach, it runs in the background. Services keep running after Ctrl-C, and `meseta up` "
+        "without a file resumes managing them. If there are no such services, it uses the Compose "
+        "file in the current folder. A Compose file is merged with its override files and "
+        "converted first. docs/services/README.md has an example.",
     .flags = {
         {.name = "dry-run",
-         .help = "Print what the file would change, simulate that, and change nothing."},
+         .help = "Print and simulate the changes that the file would make, without applying them."},
         {.name = "take-over",
-         .help = "Let a Compose file replace the services of another project, and use its data."},
+         .help = "Let a Compose file replace the services of another project, and use that "
+                 "project's data."},
         {.name = "detach",
          .help = "Start the scheduler in the background, with its log in the state folder.",
          .letter = "d"},
@@ -78,7 +79,7 @@ Result<void> check_same_cluster(const StateFolder& folder, const FrameworkRegist
   if (share_a_master(known.masters, given)) return {};
   const std::string other =
       "the services of " + folder.path() + " use the master " + known.masters + ", not " + given;
-  const std::string advice = "; choose another --state-dir for another cluster";
+  const std::string advice = "; use a separate --state-dir for each cluster";
   if (!is_store_url(known.masters) && !is_store_url(given)) {
     return refuse(other + advice +
                   ", or also list one of the old addresses if the masters have moved");
@@ -89,7 +90,7 @@ Result<void> check_same_cluster(const StateFolder& folder, const FrameworkRegist
   for (const Json framework : list_in(*page, "frameworks")) {
     if (text_in(framework, "id") == known.id) return {};
   }
-  return refuse(other + ", whose leader does not know them" + advice);
+  return refuse(other + ", whose leader does not know these services" + advice);
 }
 
 Result<void> check_name_is_free(const MasterQuery& masters, const std::string& name) {
@@ -143,7 +144,7 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
   const auto ran = scheduler.run();
   const int status = ran ? Met : bad_input(without_controls(ran.error().message));
   if (ran && !folder.report().value_or(ServicesReport()).services.empty()) {
-    complain("the services keep running; `meseta up` continues to watch them");
+    complain("the services keep running; run `meseta up` to resume managing them");
   }
   std::fflush(nullptr);
   std::_Exit(status);
@@ -171,11 +172,11 @@ Result<void> detach_scheduler(const StateFolder& folder, ServicesScheduler::Opti
 }
 
 void mention_own_scheduler(const Flags& flags, const StateFolder& folder) {
-  complain(without_controls(
-      std::string("the file has no namespace, so this command ") +
-      (flags.has("detach") ? "starts a" : "becomes the") + " scheduler, with its state in " +
-      folder.path() + ". To let the cluster keep the services, begin with `namespace: NAME` in " +
-      "the file, or move them with `meseta handover`"));
+  complain(without_controls(std::string("the file has no namespace, so this command ") +
+                            (flags.has("detach") ? "starts a" : "becomes the") +
+                            " scheduler, with its state in " + folder.path() +
+                            ". To have the cluster manage the services, put `namespace: NAME` in " +
+                            "the file from the start, or move them with `meseta handover`"));
 }
 
 // Returns a link for a dry run on a state folder that does not exist. The folder is not created.
@@ -203,7 +204,9 @@ Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std
     mention_own_scheduler(flags, *folder);
     if (flags.has("detach")) return detach_scheduler(*folder, *std::move(options));
     if (flags.has("wait"))
-      complain("warning: --wait does not end this `up`, which becomes the scheduler; add -d");
+      complain(
+          "warning: this `up` becomes the scheduler, so it does not exit after --wait; add -d to "
+          "run the scheduler in the background");
     run_scheduler(*folder, *std::move(options));
   });
 }
@@ -321,7 +324,7 @@ Result<int> up_without_file(const Flags& flags) {
   TRY(options);
   if (!options->standby && folder->has_scheduler()) {
     return refuse("a scheduler is already running in " + folder->path() +
-                  "; give it a file, or add --standby");
+                  "; pass a file to `meseta up`, or add --standby");
   }
   const StoredServices stored = folder->load().value_or(StoredServices());
   if (!options->standby && is_unused(stored)) {

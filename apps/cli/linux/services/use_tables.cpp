@@ -207,7 +207,7 @@ std::string advice_text(const std::vector<ServicesView>& views, bool name_spaces
                          : shown_table(std::move(rows), columns) + "\n" + balance_text(all.rows);
   if (all.barely_measured == 0) return text;
   return text + "This leader has measured " + counted(all.barely_measured, "service") +
-         " for less than an hour, which is too short to advise a lower request.\n";
+         " for less than an hour, which is not long enough to recommend lower requests.\n";
 }
 
 std::string advice_json(const std::vector<ServicesView>& views) {

@@ -54,7 +54,7 @@ Result<void> add_user_logins(const Flags& flags, RequestedChange& asked) {
     if (RegistryLogin login = kept.value_or(*configured); !login.empty()) {
       if (is_loopback_registry(registry)) {
         complain("warning: --with-registry-auth: each agent sends the login for " + registry +
-                 " to that port of its own machine");
+                 " to that port on its own machine");
       }
       asked.logins.push_back({registry, std::move(login), {names.begin(), names.end()}});
       continue;

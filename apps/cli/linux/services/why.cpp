@@ -48,7 +48,7 @@ Result<Json> allocators_reason(MasterQuery& master, const NamedService& service,
     if (task.id == task.instance)
       return master.get("/why", framework + "&task_id=" + percent_encoded(task.id));
   }
-  return refuse("the service has neither a demand nor a task");
+  return refuse("the service has no tasks, and is not asking for resources");
 }
 
 std::string service_reason_json(const services::ServiceStatus& status, const Result<Json>& reason) {
@@ -119,9 +119,9 @@ Command why_command() {
       {.command = "why",
        .argument = "TASK",
        .argument_optional = true,
-       .summary = "Explain why a task, a framework or a role receives nothing.",
-       .about = "TASK can also be a service of `meseta up`, or a shape that a framework asks for. "
-                "For a service, its own reason comes first.",
+       .summary = "Explain why a task, a framework or a role gets no resources.",
+       .about = "TASK can also be a service from `meseta up`, or a task shape that a framework "
+                "asks for. For a service, the reason that its scheduler reports is shown first.",
        .flags = {{.name = "framework",
                   .value = "FRAMEWORK",
                   .help = "Id or name of the framework to explain, or of the task's framework."},

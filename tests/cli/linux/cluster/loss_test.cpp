@@ -51,7 +51,7 @@ TEST(Loss, ARefusalListsTheDataAndTheWayToKeepThemBeforeTheFlag) {
                                         .missing_flag = "--force"},
                                        Effect::Ends, {});
   EXPECT_EQ(answer.notice, "this deletes for good:\n  shop/db?\nMove them.");
-  EXPECT_EQ(answer.text, "Leave? Nothing was changed; to confirm it, add --force or --yes");
+  EXPECT_EQ(answer.text, "Leave? Nothing was changed; to confirm, add --force or --yes");
 }
 
 TEST(Loss, AtMostFiftyLinesAreListed) {

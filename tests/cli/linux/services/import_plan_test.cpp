@@ -29,7 +29,7 @@ struct ImportPlans : ::testing::Test {
 
 TEST_F(ImportPlans, PlainFilesGoIntoTheFolderThatIsNamedOrCanOnlyBeMeant) {
   EXPECT_EQ(plan("./uploads", {}), "uploads<");
-  EXPECT_THAT(plan("row", {}), HasSubstr("no volume 'row'; it has rows, ./uploads"));
+  EXPECT_THAT(plan("row", {}), HasSubstr("no volume 'row'; its volumes are rows, ./uploads"));
   EXPECT_THAT(plan("", {}), HasSubstr("name one with --volume"));
   db.folders.pop_back();
   EXPECT_EQ(plan("", {}), "rows<");
@@ -44,7 +44,7 @@ TEST_F(ImportPlans, AnExportReplacesAllFoldersUnlessOneIsNamed) {
   EXPECT_EQ(plan("", {.is_export = true, .folders = Names{"rows"}}), "< warns");
   EXPECT_EQ(plan("rows", {.is_export = true, .folders = Names{"renamed"}}), "rows<renamed/data");
   EXPECT_THAT(plan("rows", {.is_export = true, .folders = Names{"a", "b"}}),
-              HasSubstr("has no 'rows'"));
+              HasSubstr("does not contain 'rows'"));
 }
 
 TEST_F(ImportPlans, TheFolderThatDockerPutsAroundTheFilesIsLeftOut) {
