@@ -43,8 +43,8 @@ rc::Gen<Value> generator(Draw draw, Simplify simplify) {
 inline void require_fault(bool drawn) {
   if (drawn) return;
   throw rc::GenerationFailure(
-      "no fault of these kinds can hit this scenario; give it other kinds, a duration, a master "
-      "and an agent");
+      "no fault of these kinds can occur in this scenario; choose other kinds, or make sure that "
+      "the scenario has a duration, a master and an agent");
 }
 
 }  // namespace internal

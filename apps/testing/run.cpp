@@ -195,11 +195,11 @@ class TestRun {
       const bool judged = goal.why_not.empty();
       outcome.goals.push_back({goal.expr, status_of_goal(goal.status), judged ? goal.value : ""});
       if (judged) continue;
-      outcome.untested.push_back("the goal '" + goal.expr + "' is not judged, because " +
+      outcome.untested.push_back("the goal '" + goal.expr + "' was not evaluated, because " +
                                  goal.why_not);
     }
     if (!story_.any_task_started()) {
-      outcome.untested.emplace_back("no task of the policy has started");
+      outcome.untested.emplace_back("none of the policy's tasks started");
     }
     // After a deliberate teardown, removals are expected. A fault can restart the framework
     // afterwards, and the master then refuses it.

@@ -82,7 +82,7 @@ void ExecutorSession::maintain_subscription(const HttpClient& agent) {
     std::unique_lock lock(mutex_);
     if (has_ended_ || shutting_down_) return;
     const std::string why =
-        "No subscription to the agent at " + environment_->endpoint + ": " + attempt.why;
+        "Not subscribed to the agent at " + environment_->endpoint + ": " + attempt.why;
     const bool late = steady_clock::now() - lost_at >= wait_of(environment_->recovery_timeout);
     if (attempt.subscribed) {
       lost_at = steady_clock::now();
@@ -113,14 +113,14 @@ ExecutorSession::Attempt ExecutorSession::subscribe(const HttpClient& agent) {
   };
   const auto received = [this](const std::string& record) {
     mesos::v1::executor::Event event;
-    if (!event.ParsePartialFromString(record)) return fail("The agent has sent an invalid event");
+    if (!event.ParsePartialFromString(record)) return fail("The agent sent an invalid event");
     const std::lock_guard lock(mutex_);
     handle(event);
   };
   // Fail the driver if the agent rejects a call as invalid, because the next subscription would
   // only send the same call again.
   const auto refused = [this](const std::string&, const HttpResponse& answer) {
-    if (answer.status == 400) fail("The agent has refused a call: " + answer.body);
+    if (answer.status == 400) fail("The agent refused a call: " + answer.body);
     return answer.status == 400;
   };
   const auto stream = std::make_shared<ApiStream>(ApiStream::Options{.path = "/api/v1/executor"});
@@ -184,7 +184,7 @@ void ExecutorSession::refuse_group(const mesos::v1::TaskGroupInfo& group) {
     *status.mutable_task_id() = task.task_id();
     status.set_state(mesos::v1::TASK_FAILED);
     status.set_reason(mesos::v1::TaskStatus::REASON_TASK_GROUP_INVALID);
-    status.set_message("The executor uses the v0 driver, which has no task groups");
+    status.set_message("The executor uses the v0 driver, which does not support task groups");
     if (const auto added = backlog_.add_update(std::move(status)); !added)
       return fail(added.error().message);
   }

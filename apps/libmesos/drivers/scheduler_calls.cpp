@@ -82,7 +82,7 @@ bool SchedulerSession::prepare(Call& call) {
     case Call::SUPPRESS:
     case Call::REVIVE:
       valid = settings_.suppress(call);
-      if (!valid) warn(Call::Type_Name(call.type()) + " is refused: " + valid.error().message);
+      if (!valid) warn(Call::Type_Name(call.type()) + " was refused: " + valid.error().message);
       break;
     case Call::UPDATE_FRAMEWORK:
       valid = settings_.update(*call.mutable_update_framework());
@@ -107,7 +107,7 @@ void SchedulerSession::drop_call(Call& call) {
   if (type != Call::ACCEPT && type != Call::KILL && type != Call::MESSAGE &&
       type != Call::RECONCILE)
     return;
-  warn(Call::Type_Name(type) + " is dropped: no master is connected");
+  warn(Call::Type_Name(type) + " was dropped: no master is connected");
   if (type != Call::ACCEPT) return;
   TaskStatus status;
   const bool aware = settings_.has(mesos::v1::FrameworkInfo::Capability::PARTITION_AWARE);
@@ -162,7 +162,7 @@ bool SchedulerSession::on_refusal(const std::string& bytes, const HttpResponse& 
   if (!blames_call(answer) || !call.ParsePartialFromString(bytes)) return false;
   const std::string why = reason_in(answer);
   const std::lock_guard lock(mutex_);
-  warn(Call::Type_Name(call.type()) + " is refused: " + why);
+  warn(Call::Type_Name(call.type()) + " was refused: " + why);
   if (call.type() == Call::UPDATE_FRAMEWORK) fail(why);
   if (call.type() != Call::ACCEPT) return true;
   Call decline = decline_instead_of(call);

@@ -118,7 +118,8 @@ DriverStatus SchedulerDriver::suppress_offers(const std::optional<List>& roles) 
 
 DriverStatus SchedulerDriver::acknowledge_status_update(const std::string& task_status) {
   if (session_->options().implicit_acknowledgements) {
-    return session_->fail("acknowledgeStatusUpdate: the driver has implicit acknowledgements");
+    return session_->fail(
+        "acknowledgeStatusUpdate: not allowed, because the driver uses implicit acknowledgements");
   }
   mesos::v1::TaskStatus status;
   if (!status.ParsePartialFromString(task_status)) {

@@ -25,7 +25,7 @@ void SchedulerSession::receive(const std::string& record, Subscriber& subscriber
   const bool valid = event.ParsePartialFromString(record);
   std::unique_lock lock(mutex_);
   if (!valid) {
-    warn("the master has sent an event that is not a protobuf");
+    warn("the master sent an event that is not a valid protobuf message");
     return stream_->close();
   }
   switch (event.type()) {

@@ -56,7 +56,7 @@ Result<std::shared_ptr<const Tls>> tls_of_environment() {
   const char* const old = std::getenv("SSL_ENABLED");
   if (old != nullptr && TlsVariables::is_on(old) &&
       std::getenv("LIBPROCESS_SSL_ENABLED") == nullptr) {
-    return refuse("SSL_ENABLED is not read; set LIBPROCESS_SSL_ENABLED to true or false");
+    return refuse("SSL_ENABLED is not supported; set LIBPROCESS_SSL_ENABLED to true or false");
   }
   TlsVariables variables;
   const auto enabled = variables.take_switch("ENABLED", false);

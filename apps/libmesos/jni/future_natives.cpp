@@ -62,7 +62,7 @@ jobject await_answer(Java java, jlong handle, std::chrono::nanoseconds patience)
     raise_if_interrupted(java);
     const std::chrono::nanoseconds waited = std::chrono::steady_clock::now() - begun;
     if (waited >= patience) {
-      java.raise("java/util/concurrent/TimeoutException", "ZooKeeper has not answered in time");
+      java.raise("java/util/concurrent/TimeoutException", "ZooKeeper did not respond in time");
     }
     future->wait(std::min(kInterruptPoll, patience - waited));
   }

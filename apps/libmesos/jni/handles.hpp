@@ -36,7 +36,7 @@ class Handles {
   [[nodiscard]] static std::shared_ptr<T> at(Java java, jlong handle) {
     if (auto object = find(handle)) return object;
     java.raise("java/lang/IllegalStateException",
-               "the object is finalized, or was not made by libmesos");
+               "the object has been finalized, or was not created by libmesos");
   }
 
   static void remove(jlong handle) {

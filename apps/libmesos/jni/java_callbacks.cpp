@@ -76,7 +76,7 @@ void JavaCallbacks::run(const std::function<void(Java, const Call&)>& callback) 
   if (env_->ExceptionCheck() == JNI_TRUE) {
     env_->ExceptionDescribe();
     env_->ExceptionClear();
-    log_line("a callback of the " + kind_ + " has thrown an exception, so the driver aborts");
+    log_line("a callback of the " + kind_ + " threw an exception, so the driver aborts");
     abort_();
   }
   if (std::chrono::steady_clock::now() - attached_at_ > kAttachedMax) detach();

@@ -20,7 +20,7 @@ constexpr int kStateAttemptsMax = 8;
 constexpr std::chrono::milliseconds kStateRetryPause{200};
 
 auto refuse_unconfirmed_write() {
-  return refuse("ZooKeeper has confirmed none of " + std::to_string(kStateAttemptsMax) +
+  return refuse("ZooKeeper did not confirm the write in " + std::to_string(kStateAttemptsMax) +
                 " attempts; check its jute.maxbuffer, and fetch the variable to see its state");
 }
 
@@ -55,7 +55,7 @@ auto StateNodes::retry_request(const StateFuture& future, const Ask& ask) -> dec
     }
     future.wait(kStateRetryPause);
   }
-  return refuse("no server answers, and the state is finalized");
+  return refuse("no server responds, and the state object has been finalized");
 }
 
 Result<StateNodes::Found> StateNodes::read(const std::string& name, const StateFuture& future) {
@@ -126,8 +126,8 @@ Result<StateAnswer> StateNodes::store(const StateVariable& variable, StateFuture
     if (doubted && (found->version > std::int64_t{doubted->version} + 1 ||
                     (doubted->variable && found->created_by != doubted->created_by))) {
       return refuse(
-          "the answer was lost and others have changed the variable since, so it may have been "
-          "stored; fetch it again");
+          "the response was lost and another client has since changed the variable, so the value "
+          "may have been stored; fetch it again");
     }
     if (found->variable && found->variable->uuid != variable.uuid) return SharedVariable();
     if (attempt == kStateAttemptsMax) return refuse_unconfirmed_write();

@@ -65,9 +65,9 @@ Result<void> check_node_name(std::string_view name) {
     valid = zookeeper_allows(Utf8::decode(next, name.end()));
   }
   if (valid) return {};
-  return refuse(
-      "expected a name of 1 to " + std::to_string(kNodeNameBytesMax) +
-      " bytes, without characters that ZooKeeper forbids or a part that is empty, . or ..");
+  return refuse("expected a name of 1 to " + std::to_string(kNodeNameBytesMax) +
+                " bytes, with no character that ZooKeeper forbids, and no path segment that is "
+                "empty, '.' or '..'");
 }
 
 }  // namespace meseta::libmesos

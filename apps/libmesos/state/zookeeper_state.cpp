@@ -136,7 +136,7 @@ ZooKeeperState::Future ZooKeeperState::submit(const std::string& what, std::size
   bytes += kStateOperationBytes + 2 * what.size();
   const std::lock_guard lock(queue_->mutex);
   if (queue_->bytes + bytes > kStateQueueBytesMax) {
-    fail_operation(*future, what, "more than 256 MiB of operations would wait for ZooKeeper");
+    fail_operation(*future, what, "more than 256 MiB of operations would be queued for ZooKeeper");
     return future;
   }
   queue_->waiting.push_back({what, bytes, std::move(work), future});

@@ -11,7 +11,7 @@ import {address, badge} from './parts/widgets.js';
 import {routeOf, SECTIONS} from './routes.js';
 
 const DRAW_PAUSE_MIN_MS = 100;
-const PAUSE_PER_DRAW_TIME = 3; // So a busy cluster leaves most of the time to the reader.
+const PAUSE_PER_DRAW_TIME = 3; // Keeps the page responsive when the cluster is busy.
 
 const byId = id => document.getElementById(id);
 const main = document.querySelector('main');

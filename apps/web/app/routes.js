@@ -13,7 +13,7 @@ import {services} from './views/services.js';
 import {task, tasks} from './views/tasks.js';
 import {waiting} from './views/waiting.js';
 
-// `views`: by the number of ids.
+// `views` maps the number of ids in the address to a view.
 export const SECTIONS = [
   {name: 'services', title: 'Services', views: {0: services, 2: service}},
   {name: '', title: 'Overview', views: {0: overview}},
@@ -35,7 +35,7 @@ function decoded(text) {
   }
 }
 
-// Frameworks link to the page of Mesos, as in `#/agents/A/frameworks/F/executors/E/browse`. The executor of a command has its task's id.
+// Converts Mesos UI links, such as `#/agents/A/frameworks/F/executors/E/browse`. A command's executor has the id of its task.
 function withoutFormOfMesos(parts) {
   if (!['agents', 'slaves'].includes(parts[0])) return parts;
   const [, agentId, ...rest] = parts;

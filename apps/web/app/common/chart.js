@@ -3,7 +3,7 @@ import {colour, seriesColour} from './colours.js';
 import {element, fill} from './dom.js';
 import {time} from './format.js';
 
-// The legend of dygraphs has inline styles, which the page's policy forbids.
+// Creates a graph without the dygraphs legend, whose inline styles the page's content security policy forbids.
 export function graphWithoutLegend(node, rows, options) {
   const {Dygraph} = window;
   Dygraph.PLUGINS = Dygraph.PLUGINS.filter(plugin => plugin !== Dygraph.Plugins.Legend);
@@ -14,7 +14,7 @@ const highest = (top, [, ...values]) => Math.max(top, ...values.filter(Number.is
 
 export class Chart {
   // `series`: their names. `format` turns a value into text. The axis ends at `max`, or else at `maxAtLeast` or higher.
-  // `dots`: a value between two gaps is seen, too.
+  // If `dots` is true, a single value between two gaps is also visible.
   constructor({title, series, format, max = 0, maxAtLeast = 1, dots = false}) {
     Object.assign(this, {series, format, max, maxAtLeast, dots, rows: [], hovered: -1, drawn: '', graph: null});
     this.legend = element('div', {class: 'row legend'});

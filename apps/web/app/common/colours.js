@@ -32,7 +32,7 @@ function apply() {
   document.documentElement.dataset.theme = chosen === 'auto' ? system : chosen;
 }
 
-// A browser can forbid the storage.
+// Calls `use` with the browser's storage, and tolerates browsers that forbid access to it.
 function withStorage(use) {
   try {
     return use(localStorage);

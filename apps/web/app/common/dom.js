@@ -1,4 +1,4 @@
-// Elements are made here, and never from HTML. So a text of a user is always shown as text.
+// All elements are created here, never parsed from HTML, so text from users is always shown as plain text.
 
 // Properties named onX are listeners. Values and children that are false or undefined are left out.
 export function element(tag, properties = {}, ...children) {

@@ -20,7 +20,7 @@ export function duration(seconds) {
   return `${SHORT_NUMBER.format(seconds / size)}${unit}`;
 }
 
-// Seconds since 1970 in the reader's time zone: `2030-01-31 22:00:00`.
+// Formats seconds since 1970 in the user's time zone, as in `2030-01-31 22:00:00`.
 export function time(seconds) {
   if (!seconds) return '';
   const date = new Date(seconds * 1000);

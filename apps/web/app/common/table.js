@@ -64,7 +64,7 @@ export class Table {
       column.value ? element('button', {onclick: sort}, column.title) : column.title);
   }
 
-  // Each word of the filter must be in the key or in a column of texts.
+  // Returns the rows in which each word of the filter occurs in the key or in a text column.
   matching() {
     const words = this.state.filter.toLowerCase().split(/\s+/).filter(Boolean);
     if (words.length === 0) return this.rows;
@@ -87,7 +87,7 @@ export class Table {
     return rows.map(row => [column.value(row), row]).sort((a, b) => sign * compare(a[0], b[0])).map(pair => pair[1]);
   }
 
-  // A row keeps its element, and so the focus.
+  // Shows the rows. Each row reuses its element, so that it keeps the focus.
   showRows(rows) {
     const focused = document.activeElement;
     const shown = new Map(rows.map(row => [this.key(row), this.rowOf(row)]));

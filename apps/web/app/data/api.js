@@ -22,7 +22,7 @@ export async function page(path, parameters, options) {
   return (await request(parameters ? withQuery(path, parameters) : path, options)).json();
 }
 
-// A call of the operator API.
+// Sends a call to the operator API.
 export function call(type, fields) {
   const body = JSON.stringify({type, [type.toLowerCase()]: fields});
   return request('api/v1', {method: 'POST', headers: {'Content-Type': 'application/json'}, body});

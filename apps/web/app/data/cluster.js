@@ -1,4 +1,4 @@
-// The cluster as the page knows it: always its frameworks, and the totals as long as a view follows them.
+// The page's copy of the cluster state. It always has the frameworks, and has the totals while a view follows them.
 import {page} from './api.js';
 import {agentsOf, frameworkOf, liveTasks, noResources, resourcesOf} from './records.js';
 
@@ -12,7 +12,7 @@ export class Cluster {
     Object.assign(this, {known: true, frameworks: new Map(all.map(one => [one.id, one]))});
   }
 
-  // `summary`: with totals and frameworks.
+  // `summary` must include the totals and the frameworks.
   setTotals(summary) {
     const {slaves, tasks, waiting_tasks: waiting, resources, used_resources: used} = summary.totals;
     const {recovered, ...agents} = slaves;
@@ -22,7 +22,7 @@ export class Cluster {
     this.setFrameworks(summary);
   }
 
-  // Undefined until totals have been read that know the framework.
+  // Returns the framework's task counts, or undefined until totals that include the framework have been read.
   tasksOf(framework) {
     return this.taskCounts.get(framework.id);
   }
@@ -32,7 +32,7 @@ export function followTotals({cluster, connection, signal}) {
   connection.follow(signal, options => page('summary', {show: 'totals,frameworks'}, options), summary => cluster.setTotals(summary));
 }
 
-// `all` is null until the first answer. `id`: only this agent.
+// Polls the agents, or only the agent `id` if given. In the result, `all` is null until the first answer.
 export function followAgents({connection, signal}, id) {
   const agents = {all: null};
   agents.refresh = connection.follow(signal, options => page('summary', {show: 'slaves', ...id && {slave_id: id}}, options),

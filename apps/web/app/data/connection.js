@@ -1,4 +1,4 @@
-// The connection says whether the master answers, and asks again and again for what the page shows.
+// The connection tracks whether the master answers, and polls for the data that the page shows.
 import {page} from './api.js';
 import {repeat, sleep, whenVisible} from './repeat.js';
 
@@ -6,9 +6,9 @@ const SILENCE_MAX_MS = 45000;
 const RETRY_MAX_MS = 8000;
 const PAUSE_MIN_MS = 500;
 const PAUSE_MAX_MS = 10000;
-const PAUSE_PER_ANSWER_TIME = 10; // So a page takes little of a master, whatever the size of its cluster.
+const PAUSE_PER_ANSWER_TIME = 10; // Limits the page's load on the master, whatever the size of the cluster.
 
-// The pause between two requests goes by the fastest of the last three answers, as one can be slow for other reasons.
+// Bases the pause between requests on the fastest of the last three answers, as one answer can be slow for unrelated reasons.
 class Pace {
   constructor() {
     this.times = [0, 0, 0];
@@ -46,7 +46,7 @@ export class Connection {
     }
   }
 
-  // It ends only by throwing.
+  // Polls the master until a request throws. It never returns normally.
   async watch(signal) {
     const ask = () => page('summary', {show: 'frameworks'}, {signal: AbortSignal.timeout(SILENCE_MAX_MS)});
     for (const pace = new Pace(); ; await sleep(pace.pause())) {
@@ -58,7 +58,7 @@ export class Connection {
     }
   }
 
-  // What is wrong, if anything.
+  // Returns a description of the current problem, or an empty string.
   trouble() {
     return this.problem || [...this.refusals.values()][0] || '';
   }

@@ -1,4 +1,4 @@
-// The master's answers to /why. Only what is on the screen is asked, one at a time, as an answer can cost a look at all agents.
+// The master's answers to /why. An answer can require a scan of all agents, so only visible items are requested, one at a time.
 import {page} from './api.js';
 
 const FRESH_MS = 3000;
@@ -14,7 +14,7 @@ export class Explanations {
     this.wanted.clear();
   }
 
-  // Each returns the latest answer, or undefined before the first.
+  // Each of these methods returns the latest answer, or undefined before the first answer.
   ofTask(task) {
     return this.get(`${task.key} ${task.state} ${task.preempted}`, {framework_id: task.framework, task_id: task.id});
   }

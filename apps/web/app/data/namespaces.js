@@ -15,12 +15,12 @@ export class Namespaces {
     return Math.max(POLL_MIN_MS, POLL_MS_PER_SERVICE * this.services.length);
   }
 
-  // A page that depends on who has signed in.
+  // Requests an endpoint whose answer depends on who has signed in.
   async page(path, parameters) {
     return (await request(parameters ? withQuery(path, parameters) : path, {headers: this.headers})).json();
   }
 
-  // It does not wait for a revision, as that would take one of the browser's six connections for each tab.
+  // Polls without waiting for a new revision, because each waiting tab would hold one of the browser's six connections.
   async poll() {
     const {headers} = this;
     try {
@@ -43,27 +43,27 @@ export class Namespaces {
     return this.all.some(one => one.framework_id === id);
   }
 
-  // The namespace with only this service, which has its instances, history and runs.
+  // Returns the namespace with only this service, including the service's instances, history and runs.
   detailsOf(namespace, name) {
     return this.page(route(namespace, name));
   }
 
-  // What it uses, with its history.
+  // Returns the service's resource usage and its history.
   async useOf(namespace, service) {
     return (await this.page(route('-', 'use'), {namespace, service, history: true})).services[0] || {};
   }
 
-  // Returns the lines of the answer. A repetition with the same `id` changes nothing.
+  // Sends a change and returns the lines of the answer. A retry with the same `id` changes nothing.
   async change(namespace, verb, subject, id) {
     const response = await request(route(namespace, verb), {method: 'POST', headers: {...this.headers, 'Content-Type': 'application/json'},
       body: JSON.stringify({request_id: id, services: [subject]})});
     return (await response.json()).lines;
   }
 
-  // A browser asks for a credential only if readers must have one. This one stays in memory.
+  // A browser prompts for a credential only if reading requires one. The credential given here is kept only in memory.
   async signIn(principal, secret) {
     const headers = {Authorization: `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${principal}:${secret}`)))}`};
-    await request(withQuery(route(), {instances: false}), {headers, credentials: 'omit'}); // So the browser opens no dialog of its own.
+    await request(withQuery(route(), {instances: false}), {headers, credentials: 'omit'}); // Avoids the browser's login dialog.
     await this.become(principal, headers);
   }
 

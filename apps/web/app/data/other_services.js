@@ -3,13 +3,13 @@
 import {page} from './api.js';
 import {hasFailed, statusOf} from './records.js';
 
-const FAILURE_SHOWN_SECONDS = 180; // A crash loop has pauses without a task.
+const FAILURE_SHOWN_SECONDS = 180; // A crash-looping service has no task between restarts.
 const SCHEDULERS_ASKED_MAX = 10;
 const REASONS_AT_REST = ['suppressed', 'no_role', 'not_connected', 'deactivated', 'not_subscribed', 'removed'];
 
 export const serviceName = task => task.discovery && task.discovery.name;
 
-// Returns a function that returns them.
+// Follows the services outside namespaces, and returns a function that returns the current list.
 export function followOtherServices({cluster, connection, signal}) {
   let all = [];
   connection.follow(signal, options => page('summary', {show: 'services'}, options), summary => all = summary.services);
@@ -21,7 +21,7 @@ export function followOtherServices({cluster, connection, signal}) {
   }).filter(one => one.owner && (one.launched > 0 || one.failed));
 }
 
-// A scheduler of a folder asks for offers only while instances wait.
+// A scheduler with a state folder asks for offers only while it has waiting instances.
 export function askingSchedulers({cluster, namespaces, explanations}) {
   if (!namespaces.known) return [];
   return [...cluster.frameworks.values()].filter(one => one.keepsServices && one.state === 'active' && !namespaces.hasFramework(one.id))

@@ -3,7 +3,7 @@
 export const RESOURCES = ['cpus', 'mem', 'disk', 'gpus'];
 
 const LIVE_STATES = new Set(['staging', 'starting', 'running', 'killing']);
-const FAILOVER_OF_SERVICES_SECONDS = 7 * 86400; // By which their schedulers are told from most other frameworks.
+const FAILOVER_OF_SERVICES_SECONDS = 7 * 86400; // Distinguishes service schedulers from most other frameworks.
 
 export const isLive = task => LIVE_STATES.has(task.state);
 export const hasEnded = task => !isLive(task) && task.state !== 'unreachable';
@@ -20,7 +20,7 @@ const inWords = name => name.replace(/^[A-Z]+_/, '').replace(/_/g, ' ').toLowerC
 const labelsOf = ({labels = []}) => labels.map(({key, value}) => value ? `${key}=${value}` : key);
 
 export const resourcesOf = amounts => Object.fromEntries(RESOURCES.map(name => [name, amounts[name] || 0]));
-// `counts`: an agent or a framework of /summary.
+// Returns the number of live tasks. `counts` is an agent or a framework from /summary.
 export const liveTasks = counts => [...LIVE_STATES].reduce((sum, state) => sum + (counts[`TASK_${state.toUpperCase()}`] || 0), 0);
 
 function agentState(agent) {
@@ -47,7 +47,7 @@ function agentOf(agent) {
   };
 }
 
-// With those that the master knows, but that are `absent`: not registered.
+// Returns the agents, including the `absent` ones, which the master knows but which are not registered.
 export function agentsOf({slaves, unreachable_slaves: unreachable, recovered_slaves: recovered}) {
   const absent = state => ({id, hostname}) =>
     ({id, hostname, state, absent: true, attributes: '', domain: '', total: noResources(), used: noResources(), tasks: 0});

@@ -1,4 +1,4 @@
-// Work that is done again and again, while the page is visible.
+// Repeats work periodically while the page is visible.
 
 export const sleep = milliseconds => new Promise(resolve => setTimeout(resolve, milliseconds));
 

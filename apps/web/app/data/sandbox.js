@@ -30,10 +30,10 @@ export class Sandbox {
     return withQuery(`${this.pages}/download`, {path: `${this.root}/${file}`});
   }
 
-  // Returns `bytes` and the `offset` of the first one. With the offset -1, that is the end of the file.
+  // Returns `bytes` and the `offset` of the first byte. The offset -1 requests the offset of the end of the file.
   async read(file, offset) {
     const response = await request(withQuery(`${this.pages}/read`, {path: `${this.root}/${file}`, offset}));
-    // The answer has the bytes of the file as they are, even half a character. So each is read as one character.
+    // The answer holds the file's raw bytes, which can include half a character, so each byte is read as one character.
     const raw = new Uint8Array(await response.arrayBuffer());
     let text = '';
     for (let at = 0; at < raw.length; at += CHARACTERS_AT_ONCE) text += String.fromCharCode(...raw.subarray(at, at + CHARACTERS_AT_ONCE));

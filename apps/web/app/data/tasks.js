@@ -1,4 +1,4 @@
-// Tasks are never all in the page. A view follows the first ones that match its choice.
+// The page never loads all tasks. A view follows only the first tasks that match its choice.
 import {page} from './api.js';
 import {taskOf} from './records.js';
 
@@ -10,7 +10,7 @@ const SEARCH_MAX = 64; // Characters, each of up to four bytes.
 export function followTasks({connection, signal}, choice, limit = LISTED_MAX) {
   const tasks = {all: null, more: false, limit};
   let words = '';
-  let complete = true; // Without a search. Then the table's own filter is enough.
+  let complete = true; // True if all tasks were loaded without a search, so the table's own filter is enough.
   const ask = async options => {
     const parameters = typeof choice === 'function' ? choice() : choice;
     const search = complete ? '' : words;
@@ -18,7 +18,7 @@ export function followTasks({connection, signal}, choice, limit = LISTED_MAX) {
   };
   tasks.refresh = connection.follow(signal, ask, answer => {
     if (!answer) return;
-    // A task that has ended while the page was written can be there twice.
+    // A task can appear twice if it ended while the master was writing the answer.
     tasks.all = [...new Map(answer.tasks.slice(0, limit).map(taskOf).reverse().map(task => [task.key, task])).values()].reverse();
     tasks.more = answer.tasks.length > limit;
     if (answer.search) return;

@@ -1,5 +1,5 @@
-// The timeline is the cluster's totals over the last hour, as rows for charts. The master has them. A reader to whom it refuses
-// them gets those that the page has seen itself.
+// The timeline holds the cluster's totals over the last hour, as rows for charts. They come from the master. If the master
+// refuses the request, the timeline shows the totals that the page has collected itself.
 
 export const SAMPLE_MS = 2000;
 

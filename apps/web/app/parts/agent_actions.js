@@ -20,7 +20,8 @@ export function agentActions(id, find, refresh) {
     const {tasks} = find();
     const grace = element('input', {type: 'number', min: 0, max: GRACE_MAX_SECONDS, placeholder: 'That of each task'});
     confirmChange(`Drain ${hostname()}?`, [
-      element('p', {}, `This kills ${number(tasks)} ${tasks === 1 ? 'task' : 'tasks'}. The agent is not offered until it is reactivated.`),
+      element('p', {}, `This kills ${number(tasks)} ${tasks === 1 ? 'task' : 'tasks'}. ` +
+        "The agent's resources are not offered until it is reactivated."),
       element('label', {}, 'Longest grace period in seconds', grace),
     ], 'Drain', () => {
       if (!grace.validity.valid) throw new Error(`Grace period: expected whole seconds from 0 to ${GRACE_MAX_SECONDS}`);
@@ -28,12 +29,13 @@ export function agentActions(id, find, refresh) {
     });
   }
 
-  const deactivate = buttonFor('Deactivate', 'DEACTIVATE_AGENT', 'Its tasks keep running. It is not offered until it is reactivated.');
+  const deactivate = buttonFor('Deactivate', 'DEACTIVATE_AGENT',
+    'Its tasks keep running. Its resources are not offered until it is reactivated.');
   const reactivate = buttonFor('Reactivate', 'REACTIVATE_AGENT', 'The agent is offered again.');
   const drain = element('button', {class: 'danger', onclick: askToDrain}, 'Drain');
   return {
     nodes: [deactivate, reactivate, drain],
-    // `state`: empty if the agent is not registered.
+    // `state` is empty if the agent is not registered.
     update(state) {
       deactivate.hidden = !['active', 'degraded', 'disconnected'].includes(state);
       reactivate.hidden = !['deactivated', 'drained'].includes(state);

@@ -2,7 +2,7 @@
 import {element, fill} from '../common/dom.js';
 import {notice, stack} from './widgets.js';
 
-// The focus begins on the button that closes it, so that Enter changes nothing, unless a field has `autofocus`.
+// Unless a field has `autofocus`, the close button gets the focus first, so that Enter changes nothing.
 export function showDialog(title, content, {close = 'Close', buttons = []} = {}) {
   const dialog = element('dialog', {'aria-label': title, onclose: () => dialog.remove()}, stack(
     element('h2', {}, title), content,

@@ -1,4 +1,4 @@
-// The keys of the page. Everything can also be reached with Tab.
+// The page's keyboard shortcuts. Everything can also be reached with Tab.
 import {element} from '../common/dom.js';
 import {showDialog} from './dialog.js';
 import {showFacts} from './widgets.js';

@@ -1,4 +1,4 @@
-// The end of a file of a sandbox, which grows as the file does.
+// Shows the end of a sandbox file, and follows the file as it grows.
 import {element, fill} from '../common/dom.js';
 import {repeat} from '../data/repeat.js';
 import {notice} from './widgets.js';
@@ -27,7 +27,7 @@ export class Log {
     if (this.offset < 0 || this.pause === 0) await this.catchUp();
     const {offset, bytes} = await this.sandbox.read(this.file, this.offset);
     if (offset !== this.offset) this.mark(offset > this.offset ? 'Earlier output was removed' : 'The file was emptied');
-    // After that the file has only new output, which begins before the offset.
+    // If the file has shrunk, it holds only new output, which begins before the old offset.
     this.offset = offset < this.offset ? -1 : offset + bytes.length;
     this.append(this.decoder.decode(bytes, {stream: true}).replace(TERMINAL_CODES, ''));
     this.pause = bytes.length >= TAIL_BYTES ? 0 : PAUSE_MS;
@@ -44,7 +44,7 @@ export class Log {
     this.append(`${this.kept > 0 ? '\n' : ''}[${text}]\n`);
   }
 
-  // It scrolls along only while the reader is at the end.
+  // Appends the text, and scrolls down only if the user is already at the end.
   append(text) {
     if (text === '') return;
     const follows = this.text.scrollHeight - this.text.scrollTop - this.text.clientHeight < 20;

@@ -9,7 +9,7 @@ export function serviceActions({namespaces}, namespace, name) {
   const answer = notice('muted');
   let service = null;
 
-  // `choice()` returns what the reader has entered. A second click with the same choice is a repetition.
+  // `choice()` returns what the user has entered. A second click with the same choice is sent as a retry.
   function ask(action, verb, content, choice = () => ({})) {
     const id = crypto.getRandomValues(new Uint32Array(4));
     confirmChange(`${action} ${name}?`, content, action, async () => {
@@ -43,7 +43,7 @@ export function serviceActions({namespaces}, namespace, name) {
   return {
     nodes: [promote, scale, restart, run, rollBack],
     answer,
-    // `changeable`: the service, if the reader may change it.
+    // `changeable` is the service, if the user may change it.
     update(changeable) {
       service = changeable;
       const isUp = service && !['stopping', 'down'].includes(service.state);

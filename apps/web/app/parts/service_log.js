@@ -1,4 +1,4 @@
-// The output of one task of a service. Until the reader chooses, that is one that runs, or else the one that has ended last.
+// Shows the output of one task of a service. The default is a running task, or else the task that ended last.
 import {element, fill} from '../common/dom.js';
 import {hasEnded, hasFailed, sinceOf} from '../data/records.js';
 import {Sandbox} from '../data/sandbox.js';

@@ -15,7 +15,7 @@ export const healthText = service =>
   service.job || service.state === 'finished' ? '-' : `${service.healthy}/${service.wanted}`;
 export const isUpdating = service => ['updating', 'reverting', 'canary', 'paused'].includes(service.state);
 export const progress = (done, all, word) => element('span', {class: 'usage progress'}, `${done} of ${all} ${word}`, bar(done, all));
-// 0: it has failed. 1: it is changing or waiting. 2: all is well.
+// Returns 0 if the service has failed, 1 if it is changing or waiting, and 2 otherwise.
 export const calmOf = service => service.failed ? 0 : toneOf(service) === 'warn' ? 1 : 2;
 
 const detailOf = ({detail, next_run: next}) => [detail, next && `next run at ${localTime(next)}`].filter(Boolean).join('; ');

@@ -23,18 +23,18 @@ export function fillCell(measured) {
   return element('span', {class: 'usage'}, `${bytes(used)} / ${bytes(size)}`, bar(used, size));
 }
 
-// For the instances of withUse().
+// These columns show the instances that withUse() returns.
 export const USE_COLUMNS = [
   {title: 'CPUs / request', number: true, value: ({use}) => use.cpus ?? -1,
     cell: ({use}) => useCell(number, use.cpus, use.cpus_request, use.cpus_limit)},
   {title: 'Throttled', number: true, minor: true, value: ({use}) => use.throttled ?? -1, cell: ({use}) => known(use.throttled, share)},
   {title: 'Memory / request', number: true, value: ({use}) => use.memory_bytes ?? -1,
     cell: ({use}) => useCell(bytes, use.memory_bytes, use.memory_request_bytes, use.memory_limit_bytes)},
-  {title: 'Restarts of sidecars', number: true, minor: true, optional: true, value: ({use}) => !use.sidecar_restarts ? '' :
-    `${use.sidecar_restarts}${use.sidecar_memory_kills ? `, ${use.sidecar_memory_kills} for memory` : ''}`},
+  {title: 'Sidecar restarts', number: true, minor: true, optional: true, value: ({use}) => !use.sidecar_restarts ? '' :
+    `${use.sidecar_restarts}${use.sidecar_memory_kills ? `, ${use.sidecar_memory_kills} killed for memory` : ''}`},
 ];
 
-// The service with `use` in each instance, and `fill` in its instances and volumes.
+// Returns the service with `use` added to each instance, and `fill` added to its instances and volumes.
 export function withUse(service, {instances = [], volumes = []}) {
   const byTask = new Map(instances.map(one => [one.task, one]));
   const byPlace = new Map(volumes.map(one => [`${one.id} ${one.hostname}`, one]));

@@ -1,4 +1,4 @@
-// The button with which a reader names its principal, to see and change its namespaces.
+// The sign-in button. Users sign in as a principal to see and change their namespaces.
 import {element, fill} from '../common/dom.js';
 import {confirmChange} from './dialog.js';
 

@@ -10,7 +10,7 @@ export function taskState(task) {
   return task.state === 'running' && task.healthy === false ? 'unhealthy' : task.state;
 }
 
-// `without`: titles of columns that say nothing in this view. `more`: further columns.
+// `without` lists the titles of columns to omit in this view. `more` lists additional columns.
 export function taskTable({cluster, explanations}, {without = [], more = [], ...options}) {
   const nameOf = id => cluster.frameworks.has(id) ? cluster.frameworks.get(id).name : id;
   const resource = name => ({title: RESOURCE_TITLES[name], number: true, minor: true,
@@ -33,7 +33,7 @@ export function taskTable({cluster, explanations}, {without = [], more = [], ...
     columns: columns.filter(column => !without.includes(column.title)), ...options});
 }
 
-// A table that asks for its tasks. `choice` and `limit`: see followTasks(). `wanted(task)` narrows the choice.
+// Returns a table that polls its tasks. See followTasks() for `choice` and `limit`. `wanted(task)` narrows the choice.
 export function followedTable(app, choice, {limit, wanted = () => true, ...options}) {
   const list = taskTable(app, options);
   const tasks = followTasks(app, choice, limit);
@@ -51,7 +51,7 @@ export function followedTable(app, choice, {limit, wanted = () => true, ...optio
   return list;
 }
 
-// Present tasks above ended ones, which would otherwise hide them.
+// Shows present tasks in a separate table above the ended tasks, which would otherwise crowd them out.
 export function taskTables(app, choice, options = {}) {
   const present = followedTable(app, {...choice, state: 'present'}, {title: 'Present tasks', ...options});
   const ended = followedTable(app, {...choice, state: 'ended'}, {title: 'Ended tasks', pageSize: 20, ...options});

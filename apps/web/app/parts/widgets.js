@@ -1,4 +1,4 @@
-// Small parts that many views have.
+// Small components that many views share.
 import {element, fill} from '../common/dom.js';
 import {megabytes, number} from '../common/format.js';
 import {Table} from '../common/table.js';
@@ -35,14 +35,14 @@ export function usage(name, used, total) {
   return element('span', {class: 'usage'}, `${amount(name, used)} / ${amount(name, total)}`, bar(used, total));
 }
 
-// A table that has its filter, order and page again when the reader returns to this address.
+// Returns a table that restores its filter, order and page when the user returns to this address.
 export function table(options) {
   const key = `${location.hash.split('?')[0]} ${options.title}`;
   if (!tableStates.has(key)) tableStates.set(key, {});
   return new Table({...options, state: tableStates.get(key)});
 }
 
-// `facts`: values by their titles. Empty ones are left out.
+// `facts` maps titles to values. Empty values are left out.
 export function showFacts(list, facts) {
   fill(list, Object.entries(facts).filter(([, value]) => value)
     .map(([title, value]) => [element('dt', {}, title), element('dd', {}, value)]));

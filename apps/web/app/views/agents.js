@@ -7,7 +7,7 @@ import {agentActions} from '../parts/agent_actions.js';
 import {taskTables} from '../parts/task_table.js';
 import {badge, heading, link, muted, notice, RESOURCE_TITLES, showFacts, stack, table, usage} from '../parts/widgets.js';
 
-// A table that asks for the agents, and shows those that are `wanted`.
+// Returns a table that polls the agents, and shows those for which `wanted` returns true.
 export function agentTable(app, options, wanted = () => true) {
   const followed = followAgents(app);
   const resource = (name, minor) => ({title: RESOURCE_TITLES[name], minor, optional: name === 'gpus',
@@ -22,7 +22,7 @@ export function agentTable(app, options, wanted = () => true) {
     {title: 'Attributes', minor: true, value: agent => `${agent.domain} ${agent.attributes}`.trim()},
   ]});
   let shown = null;
-  const update = () => shown !== followed.all && list.show((shown = followed.all).filter(wanted)); // Sorting many takes long.
+  const update = () => shown !== followed.all && list.show((shown = followed.all).filter(wanted)); // Sorting is slow.
   return {node: list.node, update};
 }
 

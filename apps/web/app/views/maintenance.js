@@ -11,7 +11,7 @@ const PAUSE_MS = 2000;
 
 const machineName = ({hostname, ip}) => [hostname, ip].filter(Boolean).join(' ');
 
-// `2 accept, 1 decline`: the answers of frameworks to their inverse offers.
+// Summarizes the frameworks' answers to their inverse offers, as in `2 accept, 1 decline`.
 function answersText(statuses = []) {
   const counts = new Map();
   for (const {status} of statuses) counts.set(status, (counts.get(status) || 0) + 1);

@@ -12,7 +12,7 @@ import {followedTable} from '../parts/task_table.js';
 import {address, amount, bar, heading, muted, RESOURCE_TITLES, stack} from '../parts/widgets.js';
 import {waitingTables} from './waiting.js';
 
-const LISTED_MAX = 100; // Tasks.
+const LISTED_MAX = 100; // The maximum number of tasks to list.
 const CONDITIONS_POLL_MS = 3000;
 const ABSENT = ['unreachable', 'not reregistered'];
 
@@ -21,7 +21,7 @@ function figure(title, section, value, ...notes) {
     muted(title), element('strong', {}, value), notes);
 }
 
-// `2 draining, 1 unreachable`, or that all are active.
+// Summarizes the agents that are not active, as in `2 draining, 1 unreachable`, or says that all are active.
 function exceptions({active, ...counts}) {
   if (Object.keys(counts).length === 0) return active > 0 && muted('all active');
   return element('span', {class: 'warn'}, Object.entries(counts).map(([state, count]) => `${number(count)} ${state}`).join(', '));

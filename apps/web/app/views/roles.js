@@ -19,8 +19,9 @@ function nameWithTerms({name, quota = {}}) {
 
 function lendingNote({name, quota: {lending = 'on', lending_paused_by: frameworks = []} = {}}) {
   const names = frameworks.length > 0 ? `: ${frameworks.map(one => one.name).join(', ')}` : '';
-  const why = lending === 'off' ? 'until the masters have --preemption' : `while a framework takes offers without a demand${names}`;
-  return lending !== 'on' && element('div', {}, `The role ${name} lends nothing more ${why}.`);
+  const why = lending === 'off' ? 'until the masters run with --preemption'
+    : `while a framework receives offers without declaring a demand${names}`;
+  return lending !== 'on' && element('div', {}, `The role ${name} makes no new loans ${why}.`);
 }
 
 function resourceColumn(name) {

@@ -1,4 +1,4 @@
-// One service or job: of a namespace, or the tasks with its name of another scheduler.
+// The view of one service or job. It belongs to a namespace, or consists of another scheduler's tasks with that name.
 import {element, fill} from '../common/dom.js';
 import {duration, megabytes} from '../common/format.js';
 import {serviceName} from '../data/other_services.js';
@@ -13,15 +13,15 @@ import {signInButton} from '../parts/sign_in.js';
 import {followedTable, taskTables} from '../parts/task_table.js';
 import {badge, heading, link, notice, showFacts, stack, table} from '../parts/widgets.js';
 
-const POLL_MIN_MS = 1000; // Or a millisecond for each instance.
-const USE_POLL_MIN_MS = 2000; // Likewise.
+const POLL_MIN_MS = 1000; // The pause is one millisecond per instance if that is longer.
+const USE_POLL_MIN_MS = 2000; // This pause also grows with the number of instances.
 
 const numberColumn = (title, key, minor = false) => ({title, number: true, minor, value: row => row[key]});
 const stateColumn = (title, value) => ({title, value, cell: row => badge(value(row))});
 const portsOf = ({address, ports, port_details: details}) =>
   ports.map((port, at) => `${address}:${port}${details[at].udp ? '/udp' : ''}`).join(', ');
 
-// By the keys of a service that have their rows.
+// Returns the tables, each under the key of the service that holds its rows.
 function tablesOf(framework, hasData) {
   return {
     instances: table({title: 'Instances', key: one => one.task, pageSize: 20, columns: [
@@ -146,7 +146,7 @@ function ofNamespace(app, namespace, name) {
     for (const [key, one] of Object.entries(tables)) one.show(rows[key]);
     charts.show(use);
     for (const one of Object.values(tables)) one.node.hidden = one.rows.length === 0;
-    // The master may have found nothing for the filter, which the reader must be able to change.
+    // The table stays visible if the filter matches nothing, so that the user can change the filter.
     ended.node.hidden = ended.rows.length === 0 && !ended.state.filter && !ended.node.contains(document.activeElement);
   }
 

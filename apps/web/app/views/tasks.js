@@ -12,9 +12,9 @@ export function tasks(app) {
   return {title: 'Tasks', node: stack(heading('Tasks'), node), update};
 }
 
-// Only the master knows the effective priority, and tells it in its explanation.
+// Formats the effective priority, which only the master knows and reports in its explanation.
 function priorityText({priority, priority_asked: asked} = {}) {
-  return asked === undefined ? priority !== undefined && `${priority}` : `${priority}, the highest of its role (asked for ${asked})`;
+  return asked === undefined ? priority !== undefined && `${priority}` : `${priority}, the maximum for its role (requested ${asked})`;
 }
 
 function factsOf({cluster, explanations}, found) {

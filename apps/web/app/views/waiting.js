@@ -1,11 +1,11 @@
-// What waits, and why. Outside of namespaces the master knows a task only after its launch, so before that its framework stands for it.
+// Shows what waits, and why. Outside namespaces, the master learns of a task only at its launch, so the framework is listed instead.
 import {fill} from '../common/dom.js';
 import {followTotals} from '../data/cluster.js';
 import {serviceTable, unknownWaits} from '../parts/service_table.js';
 import {followedTable} from '../parts/task_table.js';
 import {frameworkLink, heading, notice, sentence, stack, table} from '../parts/widgets.js';
 
-// `withTasks`: whether to list frameworks that have tasks too, and may want more. It follows the totals.
+// If `withTasks` is true, the tables also list frameworks that have tasks and may want more, and follow the totals.
 export function waitingTables(app, {withTasks = false, ...options}) {
   const {cluster, explanations, namespaces} = app;
   followTotals(app);

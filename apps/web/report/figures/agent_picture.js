@@ -1,4 +1,4 @@
-// Each agent as a box that is filled as far as it is used, before and after a change. An agent has the same place on both sides.
+// Draws each agent as a box filled to its usage, before and after a change. An agent has the same position on both sides.
 import {element} from '../../app/common/dom.js';
 import {drawWhenVisible} from '../parts/drawing.js';
 import {svg} from '../parts/svg.js';
@@ -7,7 +7,7 @@ import {UNITS} from '../parts/units.js';
 
 const GROUPS_MAX = 12;
 const SIZES = [96, 72, 56, 44, 34, 26, 20, 15, 12, 9, 7, 6, 5, 4, 3];  // The possible sizes of a box with its gap, in pixels.
-const HEIGHT = 480;  // The boxes are as large as this allows.
+const HEIGHT = 480;  // The boxes get the largest size that fits this height.
 const HEADING = 24;
 const LETTER = 6.6;
 const FATES = {stays: 'Stays', goes: 'Goes', comes: 'New'};
@@ -17,7 +17,7 @@ const present = (agents, side) => agents.filter(agent => agent.fate !== ABSENT[s
 const counted = ({length}, noun) => `${UNITS.count.text(length)} ${noun}${length === 1 ? '' : 's'}`;
 const ending = (text, letters) => text.length > letters ? `…${text.slice(1 - letters)}` : text;
 
-// The largest groups, and one of all others.
+// Returns the largest groups, and one group that combines all the others.
 function groupsOf(agents) {
   const named = new Map(agents.map(({group}) => [group, []]));
   for (const agent of agents) named.get(agent.group).push(agent);
@@ -38,7 +38,7 @@ function gridOf(groups, width, size) {
   return {size, columns, tops, height: tops.at(-1)};
 }
 
-// A few paths, however many agents there are.
+// Draws the boxes with only a few SVG paths, however many agents there are.
 function boxes(members, side, top, {size, columns}) {
   const named = size >= 56;
   const wide = size - Math.ceil(size / 12), high = named ? size - 22 : wide;

@@ -1,4 +1,4 @@
-// Where the steps and values of a chart are, and its axes.
+// Computes a chart's axes and the positions of its steps and values.
 import {svg} from '../parts/svg.js';
 import {UNITS, axisOf} from '../parts/units.js';
 
@@ -12,7 +12,7 @@ function valueAxis(chart, series, steps) {
   const found = series.flatMap(one => steps.flatMap(step => [one.values[step], one.lows[step], one.highs[step]]));
   const numbers = [...found, chart.goal].filter(Number.isFinite);
   const [least, most] = [Math.min, Math.max].map(pick => numbers.reduce((a, b) => pick(a, b), 0));
-  // An interval may reach below 0 where no value can.
+  // A confidence interval can extend below 0 even if no value can be negative.
   const signed = chart.goal < 0 || series.some(one => one.values.some(value => value < 0));
   const whole = chart.unit === 'number' && numbers.every(Number.isInteger);
   return axisOf(UNITS[whole ? 'count' : chart.unit], signed ? least : 0, most, 6);

@@ -5,7 +5,7 @@ import {UNITS} from '../parts/units.js';
 
 const MARKED_STEPS_MAX = 40;
 
-// The stretches of steps without a gap.
+// Returns the runs of consecutive steps that have no gap.
 function stretches(steps, present) {
   const found = [];
   for (const step of steps.filter(present)) {

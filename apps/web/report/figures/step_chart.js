@@ -10,7 +10,7 @@ import {axes, goalLine, layOut} from './layout.js';
 import {bars, lines} from './marks.js';
 
 export class StepChart {
-  // `chooser` stands in the place of the title, and the sentence `about` below it.
+  // `chooser` replaces the title, and the sentence `about` is shown below it.
   constructor(id, chart, chooser, about) {
     this.heading = element('h2', {class: chooser && 'on-paper'});
     this.legendPlace = element('div');

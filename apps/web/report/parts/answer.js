@@ -13,7 +13,7 @@ function summaryTable({title, rows: [titles, ...rows] = []}) {
     element('table', {}, element('thead', {}, line('th', titles)), element('tbody', {}, rows.map(cells => line('td', cells)))));
 }
 
-// With facts, the first screen belongs to them, and assumptionCard() shows the assumptions.
+// If there are facts, they fill the first screen, and assumptionCard() shows the assumptions instead.
 export function answerCard({answer, facts = [], summary = {}, doubts: [direction, ...losses] = [], assumptions = []}) {
   return Boolean(answer) && element('section', {class: 'card answer', id: 'answer'},
     element('p', {id: 'sentence'}, answer), factList(facts), summaryTable(summary), list('doubts', direction, losses),

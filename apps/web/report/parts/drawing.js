@@ -39,7 +39,7 @@ function drawVisible() {
   drawNow([...charts].filter(([, {visible, stale}]) => visible && stale));
 }
 
-// All are measured first, as each measurement after a change lays out the page again.
+// Measures all charts before drawing any, because each measurement after a change forces a new page layout.
 function drawNow(some) {
   for (const [node, chart] of some) chart.width = node.clientWidth;
   for (const [node, chart] of some.filter(([, {width}]) => width > 0)) {

@@ -35,7 +35,7 @@ function themeButton() {
   return button;
 }
 
-// No script runs while the browser lays out the paper. So the page takes the paper's width and colours before.
+// No script runs during the print layout, so the page switches to the paper's width and colours beforehand.
 function showPaper(paper) {
   document.documentElement.classList.toggle('paper', paper);
   if (paper) document.documentElement.dataset.theme = 'light';

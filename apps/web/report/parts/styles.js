@@ -21,7 +21,7 @@ export function themeColour(name) {
 export const classOf = index => `series-${index % COLOURS + 1}`;
 export const colourOf = index => themeColour(classOf(index));
 export const dashesOf = index => DASHES[Math.floor(index / COLOURS) % DASHES.length];
-// 0: none, 1: slanted, 2: level.
+// Returns the hatching of a series: 0 for none, 1 for slanted, 2 for horizontal.
 export const hatchingOf = index => Math.floor(index / COLOURS) % 3;
 export const markerAt = (index, x, y) => `M${x} ${y}${MARKERS[index % MARKERS.length]}`;
 

@@ -1,4 +1,4 @@
-// Elements of SVG. As in dom.js, a text of a user is always shown as text.
+// Creates SVG elements. As in dom.js, text from users is always shown as plain text.
 
 export function svg(tag, attributes = {}, ...children) {
   const node = document.createElementNS('http://www.w3.org/2000/svg', tag);

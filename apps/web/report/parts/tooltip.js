@@ -3,7 +3,7 @@ import {element} from '../../app/common/dom.js';
 
 const box = element('div', {id: 'tooltip', role: 'tooltip', hidden: true});
 
-// `rows`: each a label and a value.
+// Each item of `rows` is a label and a value.
 export function showTooltip({clientX, clientY}, title, rows) {
   if (!box.isConnected) document.body.append(box);
   box.replaceChildren(element('strong', {}, title),

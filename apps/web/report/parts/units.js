@@ -1,4 +1,4 @@
-// The units of charts: how a value reads, and where an axis has its ticks.
+// The units of charts: how values are formatted, and where an axis has its ticks.
 
 const DIGITS = new Intl.NumberFormat('en', {maximumSignificantDigits: 3});
 const EXACT = new Intl.NumberFormat('en', {maximumSignificantDigits: 9});

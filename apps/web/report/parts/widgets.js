@@ -45,7 +45,7 @@ function columnOf(title, index, rows) {
 // The first row has the names of the columns. A column of amounts is sorted by their values.
 export function textTable({title, rows: [titles = [], ...texts]}, id) {
   const rows = texts.map((cells, index) => ({cells, index, toString: () => cells.join(' ')}));
-  // The filter searches the text of the key. No column has the name that it is first sorted by.
+  // The filter searches the key's text. The initial `sort` matches no column, so the rows keep their order.
   const table = new Table({
     title, columns: titles.map((name, index) => columnOf(name, index, rows)), empty: 'No rows.', filtered: rows.length > 12,
     key: row => row, sort: '\n', pageSize: ROWS,

@@ -5,7 +5,7 @@ import {TimePane, percent} from './time_pane.js';
 
 const LABEL_PIXELS = 17;
 
-// The end of a name tells agents apart.
+// Keeps the end of a long name, because the end is what distinguishes agents.
 const shortened = name => name.length > 12 ? `…${name.slice(-11)}` : name;
 
 export class AgentPane extends TimePane {
@@ -16,7 +16,7 @@ export class AgentPane extends TimePane {
     this.marks.after(this.names, this.hatches);
   }
 
-  // `rows`: the name of each, and its middle from 0 to 1. `heightOf`: see faultHatches.
+  // `rows` holds each row's name and the position of its middle, from 0 to 1. See faultHatches for `heightOf`.
   showAgents(rows, heightOf) {
     const {height} = this;
     let free = -Infinity;

@@ -1,4 +1,4 @@
-// Bars as pixels. A canvas takes many times longer for tens of thousands of rectangles.
+// Draws bars directly as pixels. Canvas calls are many times slower for tens of thousands of rectangles.
 
 // Returns the pixel value for a colour that is written as `#rrggbb`.
 const pixelOf = (colour, alpha = 255) =>
@@ -11,7 +11,7 @@ export class BarImage {
     this.pixels = new Uint32Array(this.data.data.buffer);
   }
 
-  // The background: rows from `top` to `bottom`, in two colours by turns.
+  // Paints the background: each row, from `top` to `bottom`, in one of two alternating colours.
   stripe(rows, even, odd) {
     const start = share => this.width * Math.round(share * this.height);
     this.empty = [pixelOf(even), pixelOf(odd)];
@@ -22,7 +22,7 @@ export class BarImage {
     return {solid: pixelOf(colour), faint: pixelOf(colour, 110), hatching};
   }
 
-  // The edges are from 0 to 1. A bar that has room for it keeps a gap to its neighbours, but a `joined` one not below.
+  // Draws a bar with edges from 0 to 1. A large enough bar leaves a gap to its neighbours, except below a `joined` bar.
   bar(fill, left, right, top, bottom, joined) {
     const {width, height, gap, pixels} = this;
     const x = Math.round(left * width), y = Math.round(top * height);
@@ -38,7 +38,7 @@ export class BarImage {
     }
   }
 
-  // A bar below the size of a pixel shows only where nothing else does.
+  // Draws a bar that is smaller than a pixel, but only where nothing else is drawn.
   tint(faint, x, xEnd, y, yEnd) {
     const {width, pixels, empty} = this;
     for (let row = y; row < Math.max(yEnd, y + 1); row++) {

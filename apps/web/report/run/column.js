@@ -7,7 +7,7 @@ export function numbersOf(column) {
   return decoded.get(column);
 }
 
-// Without shifts, as these have only 32 bits.
+// Decodes a column without bit shifts, because JavaScript limits them to 32 bits.
 function decode({length, scale, bytes}) {
   const text = atob(bytes);
   const numbers = new Float64Array(length);

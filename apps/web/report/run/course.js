@@ -1,4 +1,4 @@
-// Which lines over time the report of a run has.
+// Selects the time series that the report of a run shows.
 import {numbersOf} from './column.js';
 import {cardLevel, level} from './levels.js';
 import {LineChart} from './line_chart.js';
@@ -79,7 +79,7 @@ function shares(course, remarks, by, member) {
   return {id: `shares-by-${member}`, title: `Shares by ${member}`, choices: [['resource', [...figures.keys()]]], view};
 }
 
-// A single line would repeat the utilization, and roles with one framework each the chart of the frameworks.
+// Omits redundant charts: a single line repeats the utilization, and roles with one framework each repeat the frameworks' chart.
 function distinctShares(course, remarks) {
   const curves = by => course[by].map(line => line.dominant.bytes).join();
   return [

@@ -8,7 +8,7 @@ const ROW_PIXELS = 22;
 const MARKS_MAX = 1000;
 const LISTED_MAX = 12;
 
-// Each fault is in the first row that is free, so that it has room for its label.
+// Puts each fault in the first row that has space for its label.
 function rowsOf({faults, end}) {
   const free = [];
   return faults.map(({from, to, label}, index) => {

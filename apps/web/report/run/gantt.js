@@ -20,7 +20,7 @@ export class Gantt {
     Object.assign(this, {axis, gantt});
     const title = inTerms(onlyJobs ? 'Jobs on agents' : 'Tasks on agents');
     const {agents} = gantt;
-    // An agent is as high as its number of CPUs.
+    // An agent's height is proportional to its number of CPUs.
     this.tops = [0];
     for (const {cpus} of agents) this.tops.push(this.tops[this.tops.length - 1] + Math.max(1, cpus));
     this.pane = new AgentPane(axis, {label: inTerms(onlyJobs ? 'Jobs' : 'Tasks'),
@@ -54,7 +54,7 @@ export class Gantt {
       element('p', {class: 'muted about'}, about), this.legend.node, this.pane.node);
   }
 
-  // From 0 at the top of the page to 1.
+  // Returns a vertical position, from 0 at the top of the page to 1 at the bottom.
   heightOf(row, cpus = 0) {
     const {tops, page} = this;
     return (tops[row] + cpus - tops[page[0]]) / (tops[page[1]] - tops[page[0]]);

@@ -11,7 +11,7 @@ import {inTerms} from './words.js';
 const SHADES = 101;
 const STOPS = 5;
 
-// The colours --heat-0 to --heat-4, blended. Four bytes for each shade.
+// Returns a gradient through the colours --heat-0 to --heat-4, with four bytes for each shade.
 function ramp() {
   const context = element('canvas', {width: SHADES, height: 1}).getContext('2d');
   context.fillStyle = context.createLinearGradient(0.5, 0, SHADES - 0.5, 0);
@@ -21,7 +21,7 @@ function ramp() {
 }
 
 export class HeatMap {
-  // `resources`: the name and the key of each.
+  // `resources` holds the name and the key of each resource.
   constructor(axis, map, resources, about) {
     Object.assign(this, {axis, map, resource: resources[0], image: null, painted: ''});
     this.pane = new AgentPane(axis, {label: inTerms('Agents'), draw: () => this.draw(), hover: (event, share) => this.hover(event, share)});
@@ -42,7 +42,7 @@ export class HeatMap {
     return numbersOf(this.map[this.resource[1]]);
   }
 
-  // One pixel for each cell.
+  // Paints one pixel for each cell.
   paint() {
     const {cells, map} = this;
     const shades = ramp();

@@ -7,7 +7,7 @@ import {numbersOf} from './column.js';
 
 const JOINED = 8;
 
-// The lowest, the mean and the highest value of each few cells.
+// Merges each group of JOINED cells into one cell with their lowest, mean and highest value.
 function coarser({interval, lows, means, highs}) {
   const length = Math.ceil(means.length / JOINED);
   const column = () => new Float64Array(length);
@@ -28,7 +28,7 @@ function coarser({interval, lows, means, highs}) {
 }
 
 export class Level {
-  // `values()` returns the mean of each interval. `peak`: they are the highest values instead.
+  // `values()` returns the mean of each interval, or the highest value if `peak` is true.
   constructor(name, values, {interval, end}, peak = false) {
     Object.assign(this, {name, values, interval, end, peak, layers: []});
   }
@@ -43,7 +43,7 @@ export class Level {
     return (this.reduce(this.cellsWithin((to - from) / 2000), from, to) || [])[1];
   }
 
-  // The coarsest cells that are no longer than this, so that the cost does not depend on the number of points.
+  // Returns the coarsest cells that are no longer than `time`, so that the cost does not depend on the number of points.
   cellsWithin(time) {
     const {layers, interval} = this;
     if (layers.length === 0) {
@@ -71,7 +71,7 @@ export class Level {
   }
 }
 
-// Nothing if the cluster does not have this column.
+// Returns a Level, or null if the cluster does not have this column.
 export const level = (name, column, course, peak) => column ? new Level(name, () => numbersOf(column), course, peak) : null;
 
 // A level that is computed from the allocated and the fragmented part of all GPU cards.

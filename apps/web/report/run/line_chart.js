@@ -7,11 +7,11 @@ import {UNITS, axisOf} from '../parts/units.js';
 import {chooser} from '../parts/widgets.js';
 import {TimePane} from './time_pane.js';
 
-const FEW_LINES = 4;  // More lines are smoother, and have fainter bands.
+const FEW_LINES = 4;  // With more lines than this, the lines are smoother and their bands fainter.
 
 export const hasDygraphs = () => Boolean(window.Dygraph);
 
-// The plotter of dygraphs takes many times longer for a band, as it fills each segment by itself.
+// Draws a band. The dygraphs plotter is many times slower, because it fills each segment separately.
 function plotBand({drawingContext: context, points, plotArea: {y, h}, color, seriesCount}) {
   const half = (points[1].canvasx - points[0].canvasx) / 2;
   context.globalAlpha = seriesCount > FEW_LINES ? 0.08 : 0.2;

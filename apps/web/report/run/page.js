@@ -10,7 +10,7 @@ import {TimeAxis} from './time_axis.js';
 import {waitReasons, waitingTimes} from './waiting.js';
 import {inTerms, useTermsOf} from './words.js';
 
-// By the title, or its first word.
+// Maps a table's title, or the title's first word, to its id.
 const TABLE_IDS = {
   Jobs: 'jobs', Frameworks: 'frameworks', Services: 'services', Preemptions: 'preemptions', Recorded: 'recorded', Money: 'money',
   All: 'figures', Limits: 'limits', 'Waits by account': 'accounts', 'Waits by QOS': 'qos',

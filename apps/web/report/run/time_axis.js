@@ -6,7 +6,7 @@ const ZOOM_MAX = 1e6;
 const GESTURE_PAUSE_MS = 250;
 const PARTS = [[86400, 'd'], [3600, 'h'], [60, 'min']];
 
-// `1 h 20 min`, exact to about `precision` seconds.
+// Formats a time as in `1 h 20 min`, accurate to about `precision` seconds.
 export function clockText(time, precision) {
   if (time < 1 && precision < 1e-2) return time > 0 ? `${Number((1000 * time).toFixed(precision < 1e-3 ? 3 : 0))} ms` : '0';
   const [unit] = PARTS.find(([size]) => precision >= size) || [10 ** Math.min(0, Math.floor(Math.log10(precision)))];
@@ -34,7 +34,7 @@ export class TimeAxis {
     return this.to - this.from;
   }
 
-  // 0 at the left edge and 1 at the right one.
+  // Returns the position of `time`: 0 at the left edge and 1 at the right edge.
   shareOf(time) {
     return (time - this.from) / this.span;
   }
@@ -52,7 +52,7 @@ export class TimeAxis {
     for (const viewer of this.viewers) viewer();
   }
 
-  // While a gesture goes on, charts are drawn more simply.
+  // Moves the visible range. Charts are drawn with less detail during a gesture.
   move(from, to) {
     clearTimeout(this.pause);
     this.moving = true;
@@ -63,7 +63,7 @@ export class TimeAxis {
     this.show(from, to);
   }
 
-  // The time `around` stays in its place.
+  // Zooms so that the time `around` keeps its position on the screen.
   zoom(factor, around = this.from + this.span / 2) {
     const span = Math.max(this.span * factor, this.end / ZOOM_MAX);
     const from = around - span * this.shareOf(around);
@@ -74,7 +74,7 @@ export class TimeAxis {
     this.move(this.from + time, this.to + time);
   }
 
-  // null: no cursor.
+  // Moves the cursor to `time`, or hides it if `time` is null.
   point(time) {
     this.cursor = time;
     for (const follower of this.followers) follower();

@@ -5,11 +5,11 @@ import {hideTooltip} from '../parts/tooltip.js';
 
 const LABEL_PIXELS = 80;  // As in report.css.
 const DRAG_PIXELS_MIN = 4;
-const SHADED_FAULTS_MAX = 12;  // More would cover the chart.
+const SHADED_FAULTS_MAX = 12;  // Shading more faults would cover the chart.
 
 export const percent = share => `${100 * share}%`;
 
-// The left edge and the width of the part of a fault that is in view. Nothing if there is none.
+// Returns the left edge and the width of the visible part of a fault, or null if no part is visible.
 export function placeOf(axis, {from, to}) {
   if (to < axis.from || from > axis.to) return null;
   const [left, right] = [Math.max(0, axis.shareOf(from)), Math.min(1, axis.shareOf(to))];
@@ -103,7 +103,7 @@ export class TimePane {
     hideTooltip();
   }
 
-  // Without a key the wheel scrolls the page. A pinch on a touchpad counts as Ctrl.
+  // Without a modifier key, the wheel scrolls the page. A pinch on a touchpad counts as Ctrl.
   wheel(event) {
     if (!event.ctrlKey && !event.metaKey) return;
     event.preventDefault();
@@ -126,7 +126,7 @@ export class TimePane {
     this.marks.style.height = `${pixels}px`;
   }
 
-  // A canvas over the whole area, in the pixels of the screen.
+  // Provides a canvas that covers the whole area at the screen's resolution.
   canvas() {
     if (!this.sheet) this.marks.append(this.sheet = element('canvas', {class: 'layer'}));
     const scale = Math.max(devicePixelRatio, document.documentElement.classList.contains('paper') ? 2 : 1);

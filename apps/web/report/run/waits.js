@@ -6,12 +6,12 @@ const STEPS_MIN = 40;
 const STEPS_MAX = 150;
 
 export class Waits {
-  // `by`: 'frameworks' or 'roles', to keep only the tasks of the line `line`.
+  // `by` is 'frameworks' or 'roles', and keeps only the tasks of the framework or role `line`.
   constructor(sample, by, line) {
     Object.assign(this, {sample, by, line, found: null, view: {}});
   }
 
-  // From the shortest wait to the longest.
+  // Returns the tasks, sorted from the shortest wait to the longest.
   get tasks() {
     if (this.found) return this.found;
     const {sample, by, line} = this;
@@ -26,7 +26,7 @@ export class Waits {
     return this.found = {lengths, times, weights};
   }
 
-  // Sorts the tasks in view into steps that are wide enough to have several. The last place is for all of them.
+  // Groups the visible tasks into steps that are wide enough to hold several tasks. The last entry covers all tasks.
   within(from, to) {
     if (this.view.from === from && this.view.to === to) return this.view;
     const {times, weights} = this.tasks;
@@ -43,7 +43,7 @@ export class Waits {
     return this.view = {from, to, tasks, steps, stepOf, sums, percentiles: new Map()};
   }
 
-  // For each place of within(), the shortest time that this share of its tasks did not exceed. NaN: it has no task.
+  // Returns, for each entry of within(), the shortest wait that `share` of its tasks did not exceed, or NaN without tasks.
   percentiles(share, from, to) {
     const {tasks, steps, stepOf, sums, percentiles} = this.within(from, to);
     if (percentiles.has(share)) return percentiles.get(share);
@@ -58,7 +58,7 @@ export class Waits {
     return percentiles.set(share, found).get(share);
   }
 
-  // For each of these ascending times, the share of the tasks that waited no longer.
+  // Returns, for each of the ascending `limits`, the share of tasks that waited no longer than the limit.
   sharesWithin(limits) {
     const {lengths, weights} = this.tasks;
     const all = weights.reduce((sum, weight) => sum + weight, 0);
@@ -69,7 +69,7 @@ export class Waits {
     });
   }
 
-  // A line as in levels.js.
+  // Returns a line with the interface that levels.js describes.
   percentile(name, share) {
     const bins = (from, to, count) => {
       const values = this.percentiles(share, from, to);

@@ -7,6 +7,6 @@ export function useTermsOf(system) {
   terms = TERMS[system] || {};
 }
 
-// Only for texts without names, which must stay as they are.
+// Translates `text` into the imported system's terms. The text must not contain names, which would be changed too.
 export const inTerms = text => !text || !terms.agent ? text
   : text.replace(/\b([Aa])n agent\b/g, '$1 agent').replace(/\b([Aa]gent|[Tt]ask)(?=s?\b)/g, word => terms[word] || word);
