@@ -19,7 +19,7 @@ NO_ROUTES = {"/candidates", "/checkpoint.db", "/cluster", "/daemon-", "/daemon.l
              "/frameworks/", "/i", "/leader", "/master/", "/master/log", "/master/static/", "/proc/self/cgroup", "/proc/self/exe",
              "/proc/self/fd/", "/refill",
              "/runs/latest", "/secrets.key", "/slave/log", "/slaves/", "/t", "/uptime_secs", "/v0_pid", "/var/..."}
-GATE = "may not use this route"
+GATE = "may not use this endpoint"
 
 # The arguments of each command, and the roles besides the admin's with which it works. `team` deploys shop, and `other` another namespace.
 READERS = "viewer team other"

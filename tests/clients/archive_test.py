@@ -306,7 +306,7 @@ class Refusals(Case):
     def test_an_import_brings_no_devices_and_no_rights(self) -> None:
         cases = [("a device", entry("x", tarfile.CHRTYPE)), ("a device", entry("x", tarfile.BLKTYPE)),
                  ("a setuid", entry("x", mode=0o4755)), ("a setuid or setgid", entry("x", mode=0o2755)),
-                 ("its owner is out of range", entry("x", uid=2**32)),
+                 ("its user or group id is out of range", entry("x", uid=2**32)),
                  ("its ACL names 'no-such'", entry("x", pax_headers={"SCHILY.acl.access": "user:no-such:rwx,mask::rwx"}))]
         cases += [(f"the attribute {name}", entry("x", kind, pax_headers={"SCHILY.xattr." + name: "y"}))
                   for name in ("security.capability", "trusted.overlay.opaque") for kind in (tarfile.REGTYPE, tarfile.DIRTYPE)]
@@ -348,7 +348,7 @@ class Refusals(Case):
             for size in (*range(256, len(whole), 256), len(whole) - 5, len(whole) - 1):
                 with self.subTest(whole[:4], size=size, flags=flags):
                     self.refused(whole[:size], "is truncated|only the first bytes", *flags)
-        self.refused(export, "the digest that must follow it in a move is missing", "--move")
+        self.refused(export, "the digest that must follow it when data is moved is missing", "--move")
 
     def test_what_is_no_whole_archive_is_refused(self) -> None:
         tar = tar_of(entry("a", data=b"text"), entry("b"))
@@ -374,7 +374,7 @@ class Refusals(Case):
     def test_an_import_is_bounded_by_blocks_and_entries(self) -> None:
         limit = ("--bytes-max", "40960")
         self.unpack(tar_of(entry("a", data=bytes(40960))), *limit)
-        self.refused(tar_of(entry("a", data=bytes(40961))), "'a': the archive needs more than the 40960 bytes", *limit)
+        self.refused(tar_of(entry("a", data=bytes(40961))), "'a': the archive needs more than the volume's 40960 bytes", *limit)
         self.refused(tar_of(*(entry(str(i), data=b"x") for i in range(11))), "'10': the archive needs more", *limit)
         self.unpack(tar_of(*(entry(str(i)) for i in range(1040))), *limit)
         self.refused(tar_of(*(entry(str(i)) for i in range(1041))), "more than 1040 entries", *limit)

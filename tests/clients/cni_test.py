@@ -220,14 +220,14 @@ class Networks(CniTest):
         self.assertIn("unknown network 'red'; expected one of blue, plain", self.failure(joining("red")))
         self.assertIn("'blue' is given twice", self.failure(joining("blue", "blue")))
         self.assertIn("does not own port 31000", self.failure(joining("blue", **MAPPED)))
-        self.assertIn("capability portMappings", self.failure(joining("plain", **MAPPED), resources=with_port(31000)))
+        self.assertIn("portMappings capability", self.failure(joining("plain", **MAPPED), resources=with_port(31000)))
         for port, wrong, why in ((31001, {"container_port": 65536}, "1 to 65535"), (31002, {"protocol": "ip"}, "tcp, udp")):
             mapping = {"host_port": port, "container_port": 65535, **wrong}
             self.assertIn(why, self.failure(joining("blue", port_mappings=[mapping]), resources=with_port(port)))
         for hostname in ("a\nb", "h" * 65):
             self.assertIn("hostname: expected", self.failure({**joining("blue"), "hostname": hostname}))
         labels = {"labels": [{"key": "k" * 600_000}]}  # Each plugin gets a copy.
-        self.assertIn("with the task's NetworkInfo", self.failure(joining("blue", labels=labels)))
+        self.assertIn("once the task's NetworkInfo is added", self.failure(joining("blue", labels=labels)))
         pod = {"executor_id": {"value": "pod"}, "type": "DEFAULT", "container": joining("blue", **MAPPED),
                "resources": [scalar("cpus", 0.1), scalar("mem", 32), scalar("disk", 1)]}
         self.assertIn("the executor does not own port 31000", self.failure({"type": "MESOS"}, pod))

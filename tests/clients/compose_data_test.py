@@ -47,7 +47,7 @@ class ComposeData(ComposeCase):
         self.deploy(self.compose("shop", first, volumes={"rows": {"name": "shop_rows"}}))
         self.inside("db", "echo row > /db/f; echo file > /files/f")
         copy = self.compose("copy", first, volumes={"rows": {"name": "shop_rows"}})
-        self.assertIn("if that is this project, add -n shop", self.deploy(copy, "--dry-run", status=None))
+        self.assertIn("if they belong to this project, add -n shop", self.deploy(copy, "--dry-run", status=None))
         second = {"db": {"volumes": ["data:/db", f"{self.folder}/shop/files:/files"]}}
         self.deploy(self.compose("shop", second, volumes={"data": {"name": "shop_rows"}}))
         self.assertEqual(self.inside("db", "cat /db/f /files/f"), "row\nfile")
@@ -62,7 +62,8 @@ class ComposeData(ComposeCase):
         text = (self.folder / "wiki.yaml").read_text().replace("namespace: wiki", "namespace: shop")
         (self.folder / "wiki.yaml").write_text(text)
         for command in ("up", "down"):
-            self.assertIn("belongs to the project 'shop', and this file is the project 'wiki'", self.meseta(command, converted, status=2))
+            self.assertIn("belongs to the project 'shop', but this file defines the project 'wiki'",
+                          self.meseta(command, converted, status=2))
         self.assertEqual(self.instances("db"), before)
         self.assertIn("db: updates", self.deploy(converted, "--take-over"))
 
@@ -77,7 +78,7 @@ class ComposeData(ComposeCase):
         said = self.deploy(self.compose("shop", services))
         self.assertEqual(self.inside("app", "cat /wiki/page"), "welcome")
         (_, hostname), = self.instances("one")
-        self.assertIn(f"no agent had {self.srv}/new, so it creates that folder on {hostname} and stays on that agent", said)
+        self.assertIn(f"no agent had {self.srv}/new, so the service creates that folder on {hostname} and stays on that agent", said)
         self.assertEqual(self.instances("two")[0][1], hostname)
 
         before = self.instances("app")

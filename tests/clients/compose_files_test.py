@@ -43,7 +43,7 @@ class ComposeFilesTest(ComposeFolder):
         self.write({"compose.override.yml": WEB})
         notes += self.convert(COMPOSE_FILE="compose.yaml")[1] + self.meseta("convert", "prod.yaml")[1]
         self.assertNotIn("will not work", notes)
-        self.has(self.meseta("convert", "prod.yaml", COMPOSE_FILE="compose.yaml:prod.yaml")[1], "COMPOSE_FILE is left out")
+        self.has(self.meseta("convert", "prod.yaml", COMPOSE_FILE="compose.yaml:prod.yaml")[1], "COMPOSE_FILE is ignored")
 
     def test_up_without_a_file_finds_it_as_compose_does_unless_it_has_a_folder_to_resume(self) -> None:
         def chosen(*flags: str) -> str:
@@ -92,7 +92,7 @@ class ComposeFilesTest(ComposeFolder):
         self.write({"compose.yaml": "name: shop\n" + WEB, ".env": "COMPOSE_PROJECT_NAME= # optional\n"})
         text, notes = self.convert()
         self.has(text, "namespace: shop")
-        self.has(notes, "COMPOSE_PROJECT_NAME in .env is empty, but Compose takes its comment as the value")
+        self.has(notes, "COMPOSE_PROJECT_NAME in .env is empty, but Compose uses the comment after it as the value")
 
     def test_the_variable_for_the_project_has_the_name_that_compose_gives_it(self) -> None:
         self.write({"compose.yaml": "name: ${P:-My.Shop}\nservices: {web: {image: x, environment: [COMPOSE_PROJECT_NAME]}}"})

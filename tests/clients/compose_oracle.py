@@ -48,8 +48,8 @@ WITHOUT_EFFECT = {"attach", "develop", "expose", "credential_spec", "isolation",
                   "healthcheck.disable"}
 USUAL = {("runtime", "runc"), ("cgroup", "private")}
 # These notes are on keys that are converted, so they excuse no missing fact.
-REMARKS = re.compile("an instance that fails it is replaced|values from env files|as in Compose; use a shell|"
-                     "so it is a folder in a volume")
+REMARKS = re.compile("an instance that fails this check is replaced|values from env files|as in Compose; use a shell|"
+                     "so it becomes a folder in a volume")
 
 
 @functools.cache

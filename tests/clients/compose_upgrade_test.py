@@ -35,7 +35,7 @@ class ComposeUpgrades(ComposeCase):
 
         self.switch_master(present)
         renamed = {"postgres": SERVICES["db"], "app": SERVICES["app"]}
-        self.assertIn("add -n shop if they are this project's", self.deploy(self.compose("checkout", renamed, name="shop"), status=2))
+        self.assertIn("add -n shop if they belong to this project", self.deploy(self.compose("checkout", renamed, name="shop"), status=2))
         self.assertIn("the project stays in the namespace shop", self.deploy(self.compose("checkout", SERVICES, name="shop")))
         self.run_program(release.program, "up", file, "--pull", "missing")
         self.assertEqual(self.instances("db") + self.instances("app"), before)
@@ -67,7 +67,7 @@ class ComposeUpgrades(ComposeCase):
         file, converted = self.compose("shop", {"db": {"volumes": ["rows:/db", "logs:/logs"]}}), str(self.folder / "shop.yaml")
         for number, program in enumerate((release.program, self.master.command[0], release.program), 1):
             self.run_program(program, "convert", file, "--out", converted, "--force")
-            self.assertEqual("are lost with each instance" in self.deploy(converted), number == 2)
+            self.assertEqual("are lost whenever an instance ends" in self.deploy(converted), number == 2)
             self.assertEqual(self.inside("db", "echo row >> /db/f; cat /db/f").split(), ["row"] * number)
 
 

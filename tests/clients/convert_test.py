@@ -51,7 +51,7 @@ class ConvertTest(unittest.TestCase):
     def test_a_compose_file_for_agents_without_the_private_network(self) -> None:
         text, notes = self.meseta("convert", self.write((SAMPLES / "compose.yaml").read_text()), "--no-private-network")
         self.has(text, "- 80 - {port: 53, host: 31053, protocol: udp}", 'environment: - "URL=postgres://me@db/shop" - a.b=c uses: - db')
-        self.has(notes, "URL names 'db'", "not 8080", "open on all addresses")
+        self.has(notes, "URL refers to 'db'", "not 8080", "open on all addresses")
         self.assertNotIn("SECURITY_WORD", notes)
 
     def test_all_names_of_a_service_become_aliases(self) -> None:
@@ -99,8 +99,8 @@ class ConvertTest(unittest.TestCase):
 
     def test_volumes_that_cannot_work_come_first(self) -> None:
         for text, cause in (("volumes: ['v:/v']}}\nvolumes: {v: {external: true}}", "its files are elsewhere"),
-                            ("volumes: ['v:/v'], deploy: {mode: replicated-job}}}", "a service with one instance"),
-                            ("volumes: ['v:/app', /app/modules]}}", "would hide it"), ("volumes: ['./none:/v:ro']}}", "has no files"),
+                            ("volumes: ['v:/v'], deploy: {mode: replicated-job}}}", "a service with a single instance"),
+                            ("volumes: ['v:/app', /app/modules]}}", "would hide this"), ("volumes: ['./none:/v:ro']}}", "has no files"),
                             ("volumes: ['v:/v']}}\nvolumes: {v: {x-meseta: {sise: 1GB}}}", "expected a size")):
             self.assertRegex(self.meseta("convert", self.write("services: {a: {init: true, image: x, " + text))[1],
                              f"^meseta: will not work: .*{cause}")
@@ -156,7 +156,7 @@ class ConvertTest(unittest.TestCase):
         self.write("", "www")
         out = self.write("mine", "deploy/out.yaml")
         self.has(self.meseta("convert", file, "--out", out, status=2)[1], "--force")
-        self.has(self.meseta("convert", file, "--out", file, "--force", status=2)[1], "is the file to read")
+        self.has(self.meseta("convert", file, "--out", file, "--force", status=2)[1], "is the input file")
         self.meseta("convert", file, "--out", out, "--force")
         self.has((self.folder / out).read_text(), "../www:/www")
 

@@ -73,7 +73,7 @@ class Daemons(unittest.TestCase):
         process = agent.first_line("stays")
         cleanup = ("agent", "--work-dir", agent.folder.name, "--recover", "cleanup")
         busy = meseta(*cleanup)
-        self.assertIn("another process holds it", busy.stderr)
+        self.assertIn("another process holds the lock", busy.stderr)
         agent.stop(signal.SIGKILL)
         done = meseta(*cleanup)
         self.assertEqual((done.returncode, done.stdout), (0, "1 task ended\n"))

@@ -106,7 +106,7 @@ class Commands(DataCase):
         self.up(counter("1MB"))
         archive = self.folder / "large.tar"
         archive.write_bytes(layer(("large", b"x" * (20 << 20))))
-        self.assertIn("the file system of a has", self.meseta("data", "import", "db", "--file", str(archive), status=1))
+        self.assertIn("the file system on a has", self.meseta("data", "import", "db", "--file", str(archive), status=1))
         self.assertEqual(self.starts(), "1")
 
     def test_a_plain_drain_names_what_stays_down_and_its_data_can_still_move(self) -> None:
@@ -229,7 +229,7 @@ class Imports(DataCase):
         self.assertIn("needs a new volume of 31 MB, and a has 24 MB free", refusal)
         archive = self.archive(("zeros", bytes(20 << 20)))
         self.meseta("quota", "set", "shop", "--limit", "disk:25")
-        self.assertIn("the quota of the role 'shop' leaves 15 MB", self.meseta("data", "import", "db", "--file", archive, status=2))
+        self.assertIn("the quota of the role 'shop' leaves only 15 MB", self.meseta("data", "import", "db", "--file", archive, status=2))
         self.assertEqual((self.tasks("db"), self.volumes()), (tasks, ["used a 10"]))
         self.meseta("quota", "remove", "shop")
         self.meseta("data", "import", "db", "--file", archive)

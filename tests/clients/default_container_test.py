@@ -39,7 +39,8 @@ class DefaultContainer(unittest.TestCase):
         self.assertIn("warning: --default-container-info: process: rlimit_info.rlimits", done.stderr)
 
     def test_a_type_that_nothing_runs_gets_a_warning(self) -> None:
-        self.assertIn("type: no containerizer in --containerizers runs this type", execute(flag(type="DOCKER", docker=NO_NETWORK)).stderr)
+        self.assertIn("type: no containerizer in --containerizers supports this type",
+                      execute(flag(type="DOCKER", docker=NO_NETWORK)).stderr)
 
 
 if __name__ == "__main__":

@@ -102,7 +102,7 @@ class ComposeMergeTest(ComposeFolder):
         self.has(text, "namespace: shop", "left_out: - debug", 'echo - "$HOME" - "${TAG}" - shop', "lib/deep/site:/site", "lib/conf:/conf",
                  "top:/top", "jobs/root/script:/script", "source: ./sub/data", "sub/word.txt:", "image: db:inner", "image: job ",
                  '"D=$OWN" - OWN=inner - S=outer', "A=override - FROM_BASE=7", "size: 2048MB")
-        self.has(notes, "meseta: sub/compose.yaml:6: services.db.volumes[0]", "services.web: the result has values from env files")
+        self.has(notes, "meseta: sub/compose.yaml:6: services.db.volumes[0]", "services.web: the output contains values from env files")
         self.assertNotIn("will not work", notes)
         self.check_against_compose()
 

@@ -57,7 +57,7 @@ class ComposeOverrides(ComposeCase):
         self.override({}, name="other")
         check_left_out("would move to the namespace other")
         self.override({"db": {"environment": {"V": "new"}}})
-        self.assertIn("which this update applies", self.deploy(self.path))
+        self.assertIn("which an earlier release ignored", self.deploy(self.path))
         self.assertEqual(self.inside("db", "echo $V $(cat /db/f)"), "new row")
         self.install_compose(False)
         self.deploy(self.path, status=2)

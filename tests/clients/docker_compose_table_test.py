@@ -134,8 +134,8 @@ expose: [80]  # network
 OTHERS = {"db": {"image": "x"}, "unchecked": {"image": "x", "healthcheck": {"disable": True}}, "once": {"image": "x"},
           "checked": {"image": "x", "healthcheck": {"test": "a"}},
           "last": {"image": "x", "depends_on": {"once": {"condition": "service_completed_successfully"}}}}
-EXPECTED_NOTES = re.compile("some defaults differ|values from env files|an instance that fails it|is a job, which|ends before the|"
-                            "joins only projects|waits until 'checked'")
+EXPECTED_NOTES = re.compile("some defaults differ|values from env files|an instance that fails this|becomes a job, which|"
+                            "cut off before the|is shared only between projects|waits until 'checked'")
 
 
 def schema() -> Json:

@@ -74,7 +74,7 @@ class InDocker(GpuTest):
         for task in ("t1", "t3"):
             self.tasks.kill(task)
             self.assertEqual(self.tasks.end(task)[0], "TASK_KILLED")
-        self.assertIn("last task with card 0 has ended", self.tasks.end("t2")[1])
+        self.assertIn("last task that used card 0 has ended", self.tasks.end("t2")[1])
 
     def test_an_executor_does_not_keep_the_card_of_an_ended_task(self) -> None:
         task = self.in_executor(1, probe(), container=docker("host", volumes=PYTHON_VOLUMES))

@@ -229,7 +229,7 @@ class Teams(unittest.TestCase):
         sidecar = {"name": "side", "image": self.registry.address + "/side", "command": "exec sleep 600"}
         told = self.up(self.shop, [service(image=name, sidecars=[sidecar])], "--dry-run")
         self.assertIn("with sidecars or steps it no longer runs in Docker", told)
-        self.assertIn(f"web.side: an agent pulls {sidecar['image']} only if it lacks it", told)
+        self.assertIn(f"web.side: an agent pulls {sidecar['image']} only if it has no local copy", told)
 
 
 class Pulls(unittest.TestCase):

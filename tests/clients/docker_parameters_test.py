@@ -195,7 +195,8 @@ class Parameters(Docker):
         compared = {key for line in COMMON + SPECIAL + RECENT for key, _ in pairs_of(line)}
         self.assertEqual(working - compared, {"cpus", "mac-address"})  # Clients use other fields for these.
         for name in refused:
-            why = "'name': the agent names the container" if name == "name" else f"parameter '{name}': not supported: "
+            why = ("'name': not allowed, because the agent chooses the container's name" if name == "name"
+                   else f"parameter '{name}': not supported: ")
             self.refused(why, container=self.having(f"{name}=x"))
 
     def test_files_can_be_fetched(self) -> None:
@@ -213,7 +214,7 @@ class Parameters(Docker):
         (self.folder / "large").write_text("#" * 300_000)
         for line, why in (
                 ("env-file=none", "'env-file': none: No such file"), ("env-file={folder}/pipe", "a regular file"),
-                ("env-file={folder}/large label-file={folder}/large", "bytes in all files"),
+                ("env-file={folder}/large label-file={folder}/large", "bytes in total across all files"),
                 ("env-file={folder}/profile", "expected NAME=VALUE"), ("security-opt=seccomp={folder}/pairs", "a seccomp profile"),
                 ("publish=31009-31010:80", "does not own port 31010"), ("publish=31000:80-81", "the same length"),
                 ("publish=x:31000:80", "an address"), ("net=host publish=31000:80", "has its own address"),
@@ -221,7 +222,7 @@ class Parameters(Docker):
                 ("ip=::1", "an address"), ("mount=dst=/a,tmpfs-size=1", "of the type volume"), ("mount=src=a", "a target"),
                 ("mount=type=bind,src={folder}/none,dst=/a", "does not exist"), ("volume=../a:/a", "without '..'"),
                 ("device=/dev/null:x", "path of a device"), ("gpus=many", "a number"), ("health-interval=3", "a duration"),
-                ("label=meseta.agent=x", "the agent sets"), ("rm=false", "removes each container")):
+                ("label=meseta.agent=x", "is reserved for the agent"), ("rm=false", "removes each container")):
             with self.subTest(line):
                 self.refused(why, container=self.having(line), resources=RESOURCES)
 

@@ -82,7 +82,7 @@ class OneMachine(unittest.TestCase):
 
     def test_an_admin_grants_ports_and_can_require_the_network(self) -> None:
         for why, content in (("--ports", {"private_network": True, "services": [server("web", publish=["443:80"])]}),
-                             ("requires the private network", {"services": [server("web")]})):
+                             ("this account to the private network", {"services": [server("web")]})):
             self.assertIn(why, self.blog.refusal("up", self.blog.file(content), "--pull", "missing"))
 
 

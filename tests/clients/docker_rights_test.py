@@ -228,7 +228,7 @@ class Rights(Docker):
             self.assertEqual(self.run_task(CAPABILITIES, container).split(), sets.split())
         self.refused("effective_capabilities: Docker grants capabilities only to root",
                      container=confined(image="named", effective=["KILL"]))
-        self.refused("privileged: expected no capabilities", container=confined(("privileged", ""), effective=[]))
+        self.refused("privileged: cannot be combined with capabilities", container=confined(("privileged", ""), effective=[]))
 
     def test_limits(self) -> None:
         limits = {"rlimits": [{"type": "RLMT_NOFILE", "soft": 70, "hard": 80}, {"type": "RLMT_CPU", "soft": 50, "hard": 50},

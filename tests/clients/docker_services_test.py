@@ -121,7 +121,7 @@ class Images(ServiceCase):
         self.up(web(self.name, "build $BUILD"))
         self.assertEqual(self.said(), ["build 3", "build 3"])
         self.registry.close()
-        self.assertIn("it keeps its image, which may be old", self.meseta("restart", "web"))
+        self.assertIn("the service keeps its current image, which may be out of date", self.meseta("restart", "web"))
         self.assertEqual(self.said(), ["build 3", "build 3"])
 
     def test_an_unchanged_service_needs_no_registry(self) -> None:
@@ -169,7 +169,7 @@ class Images(ServiceCase):
         self.cluster()
         self.scheduler()
         told = self.up(web("web", instances=1, containerizer="mesos", constraints=["hostname == plain"]))
-        self.assertIn("agents use the tag, as plain lacks the digest", told)
+        self.assertIn("agents use the image tag, because plain lacks the image with that digest", told)
         self.assertEqual(self.said(), ["own"])
 
     def test_the_user_is_that_of_the_image_unless_the_file_names_one(self) -> None:

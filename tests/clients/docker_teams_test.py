@@ -167,7 +167,7 @@ class Teams(unittest.TestCase):
                                ("share_pid_namespace", task(docker={}, linux_info={"share_pid_namespace": True})),
                                ("--host-paths",
                                 task(docker={}, volumes=[{"host_path": "/dev/kmsg", "container_path": "/x", "mode": "RO"}])),
-                               ("part of the sandbox",
+                               ("mounting a sandbox path",
                                 task(docker={}, volumes=[{"host_path": "link", "container_path": "/x", "mode": "RO"}]))):
             self.assertIn(why, self.blog.refusal(*arguments))
         executor = {"executor": {"executor_id": {"value": "e"}, "command": {"value": "true", "user": "root"}}}

@@ -61,7 +61,7 @@ class Commands(Docker):
         self.name = "reader"
         by_name = {"container_path": "data", "host_path": "kept", "mode": "RO"}
         self.assertEqual(self.run_task("cat $MESOS_SANDBOX/data/a", docker(volume_driver="local", volumes=[by_name])), "x\n")
-        self.refused("expected one driver", container=docker(volumes=[volume("local"), volume("other")]))
+        self.refused("must use the same driver", container=docker(volumes=[volume("local"), volume("other")]))
 
     def test_the_sandbox_is_shared(self):
         self.assertEqual(self.run_task("echo $MESOS_SANDBOX; pwd > $MESOS_SANDBOX/made; hostname",

@@ -38,7 +38,7 @@ class WithRoot(InDocker, volume_cases.WithImage):
         self.assertIn("only as a whole", self.result("true", volume, volumes=(bind("data/in", "/srv"),)))
         task = {**self.task("true", volume), "container": docker(parameters=parameters(("volume", "./data:/srv")))}
         self.accept("launch", task_infos=[task])
-        self.assertIn("expected this mount in container.volumes", self.outcome(task["name"]))
+        self.assertIn("declare this mount in container.volumes", self.outcome(task["name"]))
 
 
 class WithoutRoot(InDocker):

@@ -202,7 +202,7 @@ class Doubts(DryRunCase):
         self.zones("a", *hiding("view_tasks", "users"))
         self.limit("shop", 1.5)
         self.other("secret", 1, "--role", "shop")
-        self.assertIn("Left out: tasks that you may not see; they keep cpus:1;", self.dry(sized(1)))
+        self.assertIn("Left out: tasks that you are not allowed to see; they hold cpus:1;", self.dry(sized(1)))
         self.dry(sized(1), flags="--require full-view", status=4)
         self.dry(sized(1.5), status=1)
         self.assertIn("is limited to", self.dry(sized(1, role="shop"), status=1))

@@ -79,7 +79,7 @@ class WithoutContainer(unittest.TestCase):
         server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Master))
         threading.Thread(target=server.serve_forever).start()
         self.addCleanup(server.shutdown)
-        for task, error in (("old", "runs, but its agent S1 .* upgrade the agent"), ("new", "is not running yet")):
+        for task, error in (("old", "is running, but its agent S1 .* upgrade the agent"), ("new", "is not running yet")):
             self.assertRegex(meseta("exec", task, f"--master=127.0.0.1:{server.server_port}", "--", "true").stderr, error)
 
 

@@ -115,7 +115,7 @@ class Execute(unittest.TestCase):
         process = subprocess.Popen(
             [MESETA, "execute", "--master", f"127.0.0.1:{cluster.port}", "--cpus", "64",
              "--command", "true"], stderr=subprocess.PIPE, text=True)
-        self.assertIn("an offer with at least cpus:64;mem:32; the latest had cpus:2;mem:128",
+        self.assertIn("an offer with at least cpus:64;mem:32; the latest offer had cpus:2;mem:128",
                       process.stderr.readline())
         process.send_signal(signal.SIGTERM)
         process.communicate(timeout=60)

@@ -143,7 +143,7 @@ class Reports(CheckCase):
 
     def test_a_framework_that_launches_nothing_is_no_pass(self) -> None:
         ran = self.check(2, *ONE_SEED, *SHORT_START, "--", *CORRECT, "--count", "0")
-        self.assertIn("no task", ran.stderr)
+        self.assertIn("did not launch any tasks", ran.stderr)
         self.assertNotIn("no seed failed", ran.stdout)
 
     def test_a_check_in_which_no_fault_struck_is_no_pass(self) -> None:
@@ -209,7 +209,7 @@ class WithoutFaults(CheckCase):
     def test_a_framework_that_fits_nowhere_is_not_accused(self) -> None:
         ran = self.check(2, "--seeds", "1..2", *QUICKLY, *GOAL, *SHORT_START, "--", *GREEDY)
         self.assertRegex(ran.stderr,
-                         r"(?s)launched no task.* it declined \d+ offers, the largest of which had cpus:4;.*mem:4096.*too small")
+                         r"(?s)did not launch any tasks.* it declined \d+ offers, the largest of which had cpus:4;.*mem:4096.*too small")
         self.assertEqual(ran.stdout, "nothing was tested: the run without faults has no verdict\n")
 
     def test_the_first_launch_has_the_whole_duration(self) -> None:

@@ -15,7 +15,7 @@ VARYING = {
     r"worker-[0-9a-f]{8}": "worker-...",
     r"launched \d+ tasks": "launched ... tasks",
     r"(?s)(?<=does-not-reconcile: )\d+ of 50 .*?(?=  rule: )": "...\n    ...\n    ",
-    r"had no answer\.": "had no answer...\n    ...",  # A short --settle adds a hint.
+    r"has arrived\.": "has arrived...\n    ...",  # A short --settle adds a hint.
     r"(?s)(?<=shrunk to ).*? \d+(?= of 50 seeds failed)": "...\n    ...\n      repeat with: meseta check failures/...\n    ...\n    ...",
     r"\{kind: new_leader.*": "{kind: lose_call, after: ACCEPT...}",
 }

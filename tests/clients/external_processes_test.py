@@ -174,13 +174,13 @@ class WholeTrials(unittest.TestCase):
 
 class Commands(unittest.TestCase):
     def test_one_that_does_not_get_going_is_one_error(self) -> None:
-        for words, why in [(["./missing"], "No such file"), (["./fragile.py"], "Permission denied"), (["workers.py"], "expected ./"),
-                           (["A=1", "true"], "expected env"),
+        for words, why in [(["./missing"], "No such file"), (["./fragile.py"], "Permission denied"), (["workers.py"], "prefix it with ./"),
+                           (["A=1", "true"], "with `env`"),
                            (["true"], "status 0 before it subscribed"), (["sh", "-c", "kill -9 0"], "the command was ended by signal 9")]:
             self.assertIn(why, Check(words, seeds=50).error()["what"])
         check = Check("echo >> $NOTES/starts; echo waiting; sleep 600", "--start-timeout", "1s", seeds=50)
         error = check.error()
-        self.assertIn("has not subscribed within 1s", error["what"])
+        self.assertIn("did not subscribe within 1s", error["what"])
         self.assertEqual((error["output"], len(check.noted("starts")), check.left()), ("waiting\n", 1, []))
 
     def test_only_the_end_of_its_output_is_kept(self) -> None:

@@ -91,7 +91,7 @@ class Mesos(WarningCase):
 
     def test_gpus_without_their_isolator_are_a_warning(self) -> None:
         self.assert_warned(self.start(resources=[scalar("gpus", 1)]),
-                           "resources: gpus are only counted: giving the task its own cards needs --isolation=gpu/cdi")
+                           "resources: gpus are counted but not isolated: giving the task its own cards requires --isolation=gpu/cdi")
 
     def test_what_frameworks_always_send_does_not_stop_a_task(self) -> None:
         self.assert_quiet(self.start(labels={}))  # Spark.

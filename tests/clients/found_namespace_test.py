@@ -95,7 +95,8 @@ class FoundNamespace(NamespaceCase):
         threading.Thread(target=mesos.serve_forever).start()
         self.addCleanup(mesos.shutdown)
         silent = self.enterContext(socket.create_server(("127.0.0.1", 0)))
-        for port, why in ((silent.getsockname()[1], ""), (mesos.server_port, "has no namespaces"), (closed_port(self), "refused")):
+        for port, why in ((silent.getsockname()[1], ""), (mesos.server_port, "does not support namespaces"),
+                          (closed_port(self), "refused")):
             self.masters, began = f"127.0.0.1:{port}", time.monotonic()
             self.assertRegex(self.meseta("ps", status=2), f"no services in {self.default_folder}, .* master {self.masters} .*{why}")
             self.assertLess(time.monotonic() - began, 20)  # A request waits for 30 s.

@@ -62,7 +62,7 @@ class AsFramework(HostedCase):
         acls = {"register_frameworks": [{"principals": {"values": ["alice"]}, "roles": {"type": "NONE"}}]}
         self.cluster.command += ["--acls", json.dumps(acls)]
         self.restart_master()
-        self.until(lambda: "the master refuses its framework" in str(self.shown("problems")))
+        self.until(lambda: "the master refused its framework" in str(self.shown("problems")))
         self.assertEqual(self.running(), before)
 
     def test_the_quota_of_its_role_holds(self) -> None:

@@ -69,7 +69,7 @@ class Images(ContainerTest):
                 ("none", {"value": "env", "environment": {"variables": [{"name": "A", "value": "task"}]}},
                  "A=task\n")):
             self.assertIn(output, self.run_task(cluster, image, command), (image, command))
-        with self.assertRaisesRegex(AssertionError, "neither the task nor its image names a program"):
+        with self.assertRaisesRegex(AssertionError, "neither the task nor its image specifies a program to run"):
             self.run_task(cluster, "none", {})
 
     def test_an_image_gives_no_task_more_rights(self):

@@ -71,7 +71,7 @@ class Volumes(Case):
     def test_what_cannot_be_mounted_is_named(self) -> None:
         self.image(link("loop", "loop"))
         for why, *volumes in (("/loop/x: Too many levels", "x:/loop/x"), ("two volumes have this", "x:/a", "y:/a/"),
-                              ("path below /", "x://"), ("/etc/passwd: a folder cannot replace a file", "x:/etc/passwd")):
+                              ("path other than '/'", "x://"), ("/etc/passwd: a folder cannot replace a file", "x:/etc/passwd")):
             self.assertIn(why, self.result("true", *volumes, **IMAGE))
 
     def test_a_folder_of_the_sandbox_takes_after_the_image_and_not_the_host(self) -> None:

@@ -38,9 +38,9 @@ class Prices(ImportTest):
             self.assertIn("currency: EUR\n", self.read())
 
     def test_what_is_not_clear_is_refused(self) -> None:
-        for table, error in (("m5.big,1\n", "no row names the columns"), ("type,price\nm5.big,1\n", "prices.csv:2: .*its period"),
-                             ("type,monthly\nm5.big,1.234\n", "read in only one way"),
-                             ("type;hourly\nm5.big;1,234\n", "read in only one way"),
+        for table, error in (("m5.big,1\n", "there is no header row"), ("type,price\nm5.big,1\n", "prices.csv:2: .*with a period"),
+                             ("type,monthly\nm5.big,1.234\n", "an unambiguous number"),
+                             ("type;hourly\nm5.big;1,234\n", "an unambiguous number"),
                              ("type,monthly\nm5.big,-1\n", "a number such"), ("type,monthly\nm5.big,2k\n", "a number such"),
                              ("type,monthly\nm5.big,10000001\n", "at most 10,000,000"), ("type,hourly\nx,1\n", "such as 'm5-big'"),
                              ("type,hourly\nm5.big,1\nm5.big,2\n", "a different price in row 2"),

@@ -19,7 +19,7 @@ from import_case import ImportTest, Json, agent, framework, state, task
 from namespace_case import NamespaceCase
 from service_case import service
 
-UNKNOWN_RULES = "does not know by which rules"
+UNKNOWN_RULES = "does not know the rules"
 
 
 class RealCluster(NamespaceCase):
@@ -171,11 +171,11 @@ class PlayedMaster(ImportTest):
     def test_what_does_not_reach_the_plan_is_a_loss(self) -> None:
         for placement, status, loss in (
                 (terms(unchecked=["devices"]), {}, "what `devices` in services requires"),
-                (terms(mixed_versions=True), {}, "services in an update"),
+                (terms(mixed_versions=True), {}, "services that are being updated"),
                 (terms(needs=["of_a_later_release"]), {}, UNKNOWN_RULES),
                 (terms(), {"waiting": 2}, "instances of services that wait"),
-                (terms(), {"at_least": 1, "healthy": 0}, "instances that are not healthy"),
-                (terms(spread="rack", spread_max=1), {"at_least": 1}, "instances of a limited spread")):
+                (terms(), {"at_least": 1, "healthy": 0}, "prevents unhealthy instances"),
+                (terms(spread="rack", spread_max=1), {"at_least": 1}, "instances with a spread limit")):
             self.play([agent("n1")], ["n1"], placement, **status)
             self.from_master()
             self.assertIn(loss, self.losses())
@@ -266,7 +266,8 @@ class ScenarioWithServices(ImportTest):
                 self.assertTrue(not free or self.drains(free))
                 if needed:
                     ran = self.meseta("plan", "drain", "cluster.yaml", "--agents", needed)
-                    self.assertEqual((ran.returncode, "at_least of web" in ran.stdout), (1, "at_least" in keys), ran.stdout + ran.stderr)
+                    self.assertEqual((ran.returncode, "at_least setting of web" in ran.stdout), (1, "at_least" in keys),
+                                     ran.stdout + ran.stderr)
 
 
 if __name__ == "__main__":

@@ -21,7 +21,7 @@ def wrapped(number: int | None) -> Json:
 class Slurm(ImportTest):
     def test_a_completing_job_without_nodes_is_left_out(self) -> None:
         queue = "JOBID|ACCOUNT|PARTITION|STATE|NODES|CPUS|MIN_MEMORY|NODELIST\n1|a|cpu|COMPLETING|1|1|1G|\n2|a|cpu|RUNNING|1|1|1G|n02\n"
-        self.assertIn("neither run nor wait: 1", self.imported(queue, self.example("sinfo.txt")))
+        self.assertIn("neither running nor pending: 1", self.imported(queue, self.example("sinfo.txt")))
         self.assertEqual(list(self.tasks("agent")), ["2", "unlisted.n01"])
 
     def test_the_example(self) -> None:
@@ -110,7 +110,7 @@ class Slurm(ImportTest):
         self.refused("line 2: MEMORY is '256.000'", SINFO + "n|1|256.000\n")
         self.refused("line 1: 'n': there is no RealMemory", "NodeName=n CPUTot=4 State=IDLE\n")
         self.refused("line 1: 'n': CPUTot is 'x'", "NodeName=n CPUTot=x RealMemory=1 State=IDLE\n")
-        self.refused("these are jobs; expected them from squeue", "JobId=1 JobName=a\n")
+        self.refused("starts a list of jobs; expected squeue output", "JobId=1 JobName=a\n")
         self.refused("there are no agents", SQUEUE)
 
 
@@ -139,8 +139,8 @@ class Rules(ImportTest):
     def test_limits_that_are_not_read_are_losses(self) -> None:
         for old, new, loss in (("AccountingStorageEnforce = none", "", "add `scontrol show config`"),
                                ("none", "limits", "limits of accounts"),
-                               ("UP", "UP MaxTime=01:00:00", "time limits"), ("UP", "UP MaxNodes=1", "their limits"),
-                               ("UP", "UP MinNodes=2", "their limits"), ("none", "none\nSelectType   = select/linear", "whole nodes")):
+                               ("UP", "UP MaxTime=01:00:00", "time limits"), ("UP", "UP MaxNodes=1", "and limits of"),
+                               ("UP", "UP MinNodes=2", "and limits of"), ("none", "none\nSelectType   = select/linear", "whole nodes")):
             self.imported(node("a", used=1) + PLAIN.replace(old, new), jobs({}))
             self.assertRegex(self.losses(), f"^.*{loss}.*agents: 1, errs: optimistic}}$")
 
@@ -155,12 +155,12 @@ class Rules(ImportTest):
     def test_jobs_are_split_within_what_their_nodes_report(self) -> None:
         self.imported(node("a", used=8) + node("b", used=2), SQUEUE + "1|R|a,b|cpu=5\n2|R|a,b|cpu=5\n")
         self.assertEqual(self.fits("cpus:1"), 6)
-        self.assertIn("guessed what jobs have", self.losses())
+        self.assertIn("guessed how the resources of jobs", self.losses())
 
     def test_a_row_of_sums_is_no_node(self) -> None:
         self.assertIn("rows of totals: 1, 'Total'", self.imported(SINFO + "a|4|100\nb|4|100\n--|--|--\nTotal|8|200\n"))
         self.assertEqual(list(self.agents("name")), ["a", "b"])
-        self.assertIn('without a state take jobs", agents: 2', self.losses())
+        self.assertIn('without a state are assumed to accept jobs", agents: 2', self.losses())
 
     def test_reserved_nodes_are_for_the_jobs_of_their_reservation(self) -> None:
         self.imported("NODELIST CPUS MEMORY STATE\na 8 1 idle\nb 8 1 reserved\n")
@@ -176,7 +176,7 @@ class Rules(ImportTest):
                       "PartitionName=whole Nodes=c State=UP OverSubscribe=EXCLUSIVE\n")
         self.imported("".join(map(node, "abc")), partitions, jobs({}))
         self.assertEqual((self.fits("cpus:1"), self.fits("cpus:1", "--framework", "p"), self.drains("a")), (8, 7, False))
-        self.assertRegex(self.losses(), "who may use partitions.*agents: 1, errs: optimistic")
+        self.assertRegex(self.losses(), "access restrictions and limits of partitions.*agents: 1, errs: optimistic")
 
     def test_a_job_moves_only_where_its_wishes_hold(self) -> None:
         nodes = node("a", features="x,y,z") + node("b", features="x") + PLAIN

@@ -110,7 +110,8 @@ class SavedState(ImportTest):
         text = self.example("cluster-state.json")
         self.assertEqual(subprocess.run([sys.executable, "tools/example_cluster.py"], capture_output=True, text=True, check=True).stdout,
                          text)
-        self.assertEqual(self.imported(text), "meseta: warning: a master does not know by which rules frameworks place their tasks\n")
+        self.assertEqual(self.imported(text),
+                         "meseta: warning: a master does not know the rules that frameworks use to place their tasks\n")
         used = dict.fromkeys(self.agents("name"), 0.0)
         for row in self.read("cluster-tasks.csv").splitlines()[1:]:
             used[row.split(",")[2]] += float(row.split(",")[3])
@@ -127,7 +128,7 @@ class SavedState(ImportTest):
             self.assertEqual(self.read(), clean)
         self.assertEqual(self.meseta("scenario", "from", "-", "--force", stdin=text).returncode, 0)
         self.assertEqual(self.read(), clean)
-        self.assertIn("left out tasks that were listed before: 529", self.imported(text, text))
+        self.assertIn("left out tasks that are listed more than once: 529", self.imported(text, text))
 
     def test_roles_executors_and_states_of_tasks(self) -> None:
         tasks = [task("a1", "h", role="a", executor_id="e"), task("a2", "h", role="a", executor_id="e"),
@@ -145,7 +146,7 @@ class SavedState(ImportTest):
         self.assertEqual((self.agents("resources"), self.agents("devices")), ({"h": "cpus:8;mem:999.9;gpus:1;fpga:2"}, {"h": "T4"}))
         self.assertEqual([self.tasks("resources")[name] for name in ("b1", "half")], [("mem:0.5",), ("fpga:1",)])
         self.assertNotRegex(self.losses(), "have ended|frameworks without")
-        self.assertIn('and without it", tasks: 1, errs: optimistic}', self.losses())
+        self.assertIn('without their executor", tasks: 1, errs: optimistic}', self.losses())
         for loss in ("have ended: 1, 'done'", "not listed: 1, 'away'", "ranges: 1, 'keys'", "ports of tasks: 1, 'half'",
                      "without tasks: 1, 'empty'"):
             self.assertIn(loss, warnings)
@@ -169,7 +170,7 @@ class SavedState(ImportTest):
 
     def test_an_agent_that_is_too_small_for_its_tasks_is_a_loss(self) -> None:
         self.imported(state([agent("h")], framework("f", task("t", "h", 3), task("u", "h", 3))))
-        self.assertIn('some of these wait", tasks: 2, agents: 1}', self.losses())
+        self.assertIn('some of those tasks wait", tasks: 2, agents: 1}', self.losses())
 
     def test_volumes_and_fixed_ports_hold_tasks(self) -> None:
         for port in (80, 31000):
@@ -307,12 +308,12 @@ class Files(ImportTest):
         self.refused("source-0: unknown content", {"hello": 1})
         self.refused("source-0: unknown content", "<html>Unauthorized</html>")
         self.refused("kind is missing", "apiVersion: v1\n")
-        self.refused("from Kubernetes, an earlier one from Mesos", good, self.example("kubernetes.json"))
+        self.refused("from Kubernetes, but an earlier file is from Mesos", good, self.example("kubernetes.json"))
         self.refused("there are no agents", state([]))
         self.refused("no existing agent has resources", state([agent("h", 0, 0)]))
         for cpus in (-1, "4", 1_000_000_001):
             self.refused("source-0: 'h': cpus is .*; expected a number from 0 to 1000000000", state([agent("h", cpus)]))
-        self.refused("--master is given together with files", good, flags=("--master", f"127.0.0.1:{closed_port(self)}"))
+        self.refused("expected either --master or input files, not both", good, flags=("--master", f"127.0.0.1:{closed_port(self)}"))
         self.refused("ends with .yaml", good, flags=("--out", "cluster.csv"))
         self.refused("does not exist", good, flags=("--out", "nowhere/cluster.yaml"))
         self.refused("missing.json", flags=("missing.json",))

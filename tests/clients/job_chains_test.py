@@ -145,9 +145,10 @@ class Order(ChainsCase):
                 self.assertEqual([summary["tasks"][key] for key in ("running_max", "finished")], [10 * scale, 20 * scale])
 
     def test_links_without_effect_are_warned_of(self) -> None:
-        self.assertIn("not in the trace are ignored: 1, such as '1' for '7'", self.complaint(0, self.logged((0, 1, 7, 0))))
+        self.assertIn("not in the trace are ignored: 1, such as '1', which depends on '7'", self.complaint(0, self.logged((0, 1, 7, 0))))
         scenario = self.listed([job("a", framework="g"), job("b", "a")])
-        self.assertIn("with use: model, jobs do not wait", self.complaint(0, scenario, "--set=traces.use=model"))
+        self.assertIn("with use: model, the job dependencies in the trace are ignored",
+                      self.complaint(0, scenario, "--set=traces.use=model"))
         self.assertIn("scale has no effect", self.complaint(0, scenario, "--set=traces.scale=1.3"))
         del scenario["frameworks"][1]
         self.assertIn("no framework selects are ignored: 1, such as 'b' on 'a'", self.complaint(0, scenario))
@@ -158,7 +159,7 @@ class Order(ChainsCase):
                       self.complaint(2, self.listed([job("a", "c"), job("b", "a"), job("c", "b")])))
         self.assertIn("'1' after '1'", self.complaint(2, self.logged((0, 1, 1, 0))))
         self.assertIn("100 years", self.complaint(2, self.logged(*((0, 1, i, 300_000_000) for i in range(40)))))
-        self.assertIn("20000000 pairs", self.complaint(2, self.listed([job("a"), job("b", "a")] * 4500)))
+        self.assertIn("20000000 dependencies", self.complaint(2, self.listed([job("a"), job("b", "a")] * 4500)))
 
     def test_check_finds_nothing(self) -> None:
         for start in STARTS:
@@ -231,7 +232,7 @@ class TooLarge(ChainsCase):
         summary = self.summary(scenario)
         self.assertLess(summary["job_waiting_ms"]["max"], 1100)
         self.assertIn("do not fit into the empty cluster: 1, such as '1'", summary["warnings"][0])
-        self.assertIn("MaxProcs of the log is 512, but the cluster has 8", self.complaint(0, scenario))
+        self.assertIn("the log's MaxProcs is 512, but the cluster has 8", self.complaint(0, scenario))
         self.complaint(1, {**scenario, "goals": ["job_waiting.max < 1m"]})
         self.assertLess(self.summary(self.listed([job("a", cpus=5), job("b")]))["job_waiting_ms"]["max"], 1100)
 

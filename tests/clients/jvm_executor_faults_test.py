@@ -90,7 +90,7 @@ class Faults(AgentTest):
         self.begin()
         driver = self.started_driver()
         self.launch("member", "", self.info)
-        self.assertIn("no task groups", self.update("member", "TASK_FAILED")["message"])
+        self.assertIn("does not support task groups", self.update("member", "TASK_FAILED")["message"])
         driver.sendStatusUpdate(status("TASK_STAGING"))
         self.assertIn("TASK_STAGING", driver.next("error")[0])
         self.assertEqual((driver.join(), driver.heard.count("launchTask")), (ABORTED, 1))

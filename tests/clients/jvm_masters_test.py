@@ -225,7 +225,7 @@ class Connections(DriverCase):
         self.cluster.process.send_signal(signal.SIGCONT)
         self.assertEqual([driver.next("statusUpdate")[0]["task_id"]["value"] for _ in names], names)
         round_trip(driver)
-        self.assertEqual((len(self.relay.clients), self.jvm.output().count("ACKNOWLEDGE is refused")), (2, 1))
+        self.assertEqual((len(self.relay.clients), self.jvm.output().count("ACKNOWLEDGE was refused")), (2, 1))
 
     def test_an_idle_connection_is_replaced_and_a_launch_without_one_is_lost(self) -> None:
         def end_idle_connection(number: int) -> None:

@@ -164,7 +164,7 @@ class Schedulers(JavaClusterCase):
         self.jvm["Values"].forget(dropped)
         finalized.finalize()
         finalized.finalize()
-        self.assertRaisesRegex(Thrown, "IllegalStateException: the object is finalized", finalized.reviveOffers)
+        self.assertRaisesRegex(Thrown, "IllegalStateException: the object has been finalized", finalized.reviveOffers)
         for _ in attempts("the collection of the driver"):
             self.jvm["java.lang.System"].gc()
             if not self.frameworks():

@@ -212,7 +212,7 @@ class State(JavaCase):
         own = wait_until(lambda: state.names().get() and sessions() - before)
         self.relay.cut = True
         future = state.store(variable.mutate("2"))
-        wait_until(lambda: not own & sessions() and f"{self.path}: no server answers" in self.jvm.output())
+        wait_until(lambda: not own & sessions() and f"{self.path}: no server is responding" in self.jvm.output())
         self.relay.cut = False
         self.assertEqual(future.get().value(), "2")
         self.assertNotIn("hidden", self.jvm.output())

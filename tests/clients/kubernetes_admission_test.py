@@ -114,8 +114,8 @@ class Replacements(AdmissionTest):
         self.check(("must specify limits.cpu", [running(), quota({"limits.cpu": "9"})]),
                    (REPLACED, [running(), quota({"limits.cpu": "9"}, scopes=["Terminating"])]),
                    (REPLACED, [running(), quota({"pods": "1", "cpu": "1"})]),
-                   ("exceeds pods", [running(), running("q"), quota({"pods": "1"}, scopes=["NotBestEffort"])]),
-                   ("exceeds limits.cpu", [running(), limit_range(default="3"), quota({"limits.cpu": "2"})]))
+                   ("exceeds the quota for pods", [running(), running("q"), quota({"pods": "1"}, scopes=["NotBestEffort"])]),
+                   ("exceeds the quota for limits.cpu", [running(), limit_range(default="3"), quota({"limits.cpu": "2"})]))
 
     def test_the_namespace(self) -> None:
         baseline, restricted = (thing("Namespace", "shop", {ENFORCE: level}) for level in ("baseline", "restricted"))
@@ -146,7 +146,7 @@ class Losses(AdmissionTest):
             self.cluster(*objects)
             self.assertRegex(self.losses(), loss + r".*, rules: \[shop.owner\]}")
         ran = self.meseta("run", self.write("typo.yaml", self.read().replace("[shop.owner]", "[shop.onwer]")))
-        self.assertIn("no set of rules has the name 'shop.onwer'", ran.stderr)
+        self.assertIn("there is no rule set 'shop.onwer'", ran.stderr)
 
     def test_what_changes_the_room_has_no_scope(self) -> None:
         self.imported([node("a"), running(containers=asking({"memory": "100M"}))])

@@ -189,7 +189,7 @@ class Rules(KubernetesTest):
             "optimistic 1 .* attach": [*disk, thing("CSINode", "b", spec={"drivers": [{"name": "disk", "allocatable": {"count": 0}}]})],
             "optimistic 2 pods that share": [*disk, pod("q", "a", volumes=mounting("c"))],
             "most nodes": [node("b"), node("c")], "either 0 nodes lack fields": [{**node("b"), "spec": None}],
-            "either 1 pods lack fields": [pod("p", "a", schedulerName=None)], "optimistic 1 .* all wait": [daemon("")],
+            "either 1 pods lack fields": [pod("p", "a", schedulerName=None)], "optimistic 1 .* all pending": [daemon("")],
             "either 2 .* other schedulers": [pod(name, "a", schedulerName="gang") for name in "pq"],
             "optimistic 1 .* gates": [pod("p", schedulingGates=[{"name": "g"}])],
             "optimistic 1 .* resource claims": [pod("p", "a", resourceClaims=[{"name": "c"}])],
@@ -220,13 +220,13 @@ class Forms(KubernetesTest):
                         [fat.encode("utf-16")], [fat.encode("utf-8-sig")], ["# Ours\n---\n" + "\n---\n---\n".join(blocks)],
                         ["apiVersion: v1\nitems:\n" + "".join("- " + one.replace("\n", "\n  ") + "\n" for one in blocks) + "kind: List\n"]):
             self.imported(*sources)
-            self.assertEqual([[line for line in text.splitlines() if "listed again" not in line]
+            self.assertEqual([[line for line in text.splitlines() if "listed more than once" not in line]
                               for text in (self.read(), self.read("cluster-tasks.csv"))], [text.splitlines() for text in wanted])
 
     def test_broken_files(self) -> None:
         text = json.dumps({"items": [node("a"), pod("p", "a")]})
         for cut in (1, 2, 30):
-            self.refused("source-0: invalid JSON .the text is cut off", text[:-cut])
+            self.refused("source-0: invalid JSON .the input is truncated", text[:-cut])
         self.refused("gzip file is cut off", gzip.compress(text.encode())[:-9])
         self.refused("larger than 64 MiB", gzip.compress(b'{"items": [{"' + b"\\" * (66 << 20), 1))  # Escapes are read fastest.
         self.refused("'p': tolerations is a map; expected a list", pod("p", tolerations={"key": "k"}))

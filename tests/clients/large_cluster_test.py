@@ -93,7 +93,7 @@ class Why(unittest.TestCase):
         master = started(self, Served('{name: cards, cluster: [{name: agent, count: 300, resources: "cpus:1;mem:64;gpus:1"}]}'))
         wait_until(lambda: master.page("/metrics/snapshot").get("master/slaves_active") == 300)
         subscribed(self, master, role="eng")
-        self.assertIn("GPU_RESOURCES, which it needs for all 300 agents", master.run("why", "--role", "eng"))
+        self.assertIn("GPU_RESOURCES capability, which is required to use all 300 agents", master.run("why", "--role", "eng"))
 
 
 class Released(unittest.TestCase):

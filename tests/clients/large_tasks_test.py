@@ -51,7 +51,7 @@ class LargeTasks(WornAgentCase):
     def test_a_dropped_frame_is_logged(self) -> None:
         self.start()
         for frame, why in ((b"\xff\xff\xff\xff", "received a frame of 4294967295 bytes"),
-                           (b"\2\0\0\0m\xff", "received a message of 2 bytes")):
+                           (b"\2\0\0\0m\xff", "received an unknown or damaged message of 2 bytes")):
             with socket.create_connection(("127.0.0.1", self.master.port), timeout=60) as peer:
                 peer.sendall(b"GET /peer?process=p&version=10 HTTP/1.1\r\nHost: localhost\r\n"
                              b"Upgrade: meseta\r\nConnection: Upgrade\r\n\r\n")

@@ -38,7 +38,7 @@ class Listings(ApiCase):
         self.until(lambda: self.loaded("a") == self.loaded("b") == ["web.1"])
         (self.folder / "b.broken").touch()
         self.meseta("restart", "web", "--wait", "0s")
-        self.until(lambda: self.loaded("a") == ["web.2"] and "reload exited with status 1" in self.meseta("ps"))
+        self.until(lambda: self.loaded("a") == ["web.2"] and "reload command exited with status 1" in self.meseta("ps"))
         self.until(lambda: self.states().get("web.1") != "healthy")
         # The scheduler runs a whole job meanwhile, so it has had its turn to kill the old instance.
         self.up(jobs=[{"name": "later", "command": "true"}], wait="0s")

@@ -71,7 +71,7 @@ class Times(LogsCase):
             self.assertEqual(self.logs("t", *flags.split()), lines.split(), flags)
         for bad in ("yesterday", "2030-02-30", "2030-01-31T22:00:00Y", "1."):
             self.assertIn("--since: '", self.meseta("logs", "t", f"--since={bad}", status=2))
-        self.assertIn("not later than --until", self.meseta("logs", "t", "--since", "1m", "--until", "2m", status=2))
+        self.assertIn("not be later than --until", self.meseta("logs", "t", "--since", "1m", "--until", "2m", status=2))
 
     def test_lines_of_instances_come_in_the_order_of_time(self) -> None:
         """They take turns. Each writes more than one answer of an agent holds."""
@@ -205,8 +205,9 @@ class Jobs(LogsCase):
         self.assertEqual(self.output_of(), ["0 of 2", "1 of 2", "2 of 2"])
         self.assertEqual(self.logs("j", "--run", "1"), failed)
         self.assertEqual(self.output_of("--run", "1", "--index", "0"), ["0 of 1"])
-        for words, why in (("j --run 3", "its latest is 2"), ("j --index 3", "has no index 3"), ("j --run 0", "--run: '0'"),
-                           ("web --run 1", "has no runs"), ("web --index 0", "has no indexes"), ("j.1 --run 1", "not one of its tasks")):
+        for words, why in (("j --run 3", "its latest run is 2"), ("j --index 3", "has no index 3"), ("j --run 0", "--run: '0'"),
+                           ("web --run 1", "only jobs have runs"), ("web --index 0", "has no indexes"),
+                           ("j.1 --run 1", "not one of its tasks")):
             self.assertIn(why, self.meseta("logs", *words.split(), status=2))
 
     def output_of(self, *flags: str) -> list[str]:

@@ -155,7 +155,7 @@ class Changes(ApiCase):
         request = {"role": "eng/c++", "guarantee": [scalar("cpus", 5)]}
         self.refused(self.api.send("POST", "/quota", request), 409, "capacity")
         self.assertEqual(self.api.send("POST", "/quota", {**request, "force": True}).status, 200)
-        self.refused(self.api.call("SET_QUOTA", quota_request=request), 400, "has a quota already")
+        self.refused(self.api.call("SET_QUOTA", quota_request=request), 400, "already has a quota")
         self.assertEqual(self.api.page("/quota"), {
             "infos": [{"role": "eng/c++", "guarantee": [{**scalar("cpus", 5), "role": "*"}]}],
             "configs": [quota("eng/c++", guarantees=5, limits=5)]})

@@ -93,7 +93,7 @@ class Standby(unittest.TestCase):
     def test_it_has_to_be_wanted(self):
         ran = meseta("master", "--port", "0", "--work-dir", self.leader.folder.name)
         self.assertEqual(ran.returncode, 2)
-        self.assertIn("another process holds it; with --standby", ran.stderr)
+        self.assertIn("another process holds this lock; use --standby", ran.stderr)
 
     def test_while_nobody_leads_it_says_so(self):
         agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{self.leader.port}"))

@@ -143,7 +143,7 @@ class Flags(ModuleCase):
                          {"ip": "0.0.0.0", "authenticate_http_readonly": True, "v0_api": True})
         self.assertEqual(self.config("mesos-master", "--no-insecure", LIBPROCESS_IP="10.0.0.1"),
                          {"ip": "10.0.0.1", "insecure": False, "v0_api": True})
-        self.assertIn("put LIBPROCESS_ before", meseta("mesos-master", "--print-config", SSL_ENABLED="true").stderr)
+        self.assertIn("add the prefix LIBPROCESS_", meseta("mesos-master", "--print-config", SSL_ENABLED="true").stderr)
 
     def test_errors_name_the_flag(self) -> None:
         self.refused("--prot: unknown flag; did you mean --port?", "mesos-master", "--prot=1")
@@ -169,7 +169,7 @@ class Flags(ModuleCase):
                                                                   "store": "zk://zk.example:2181/mesos"})
         self.write("mesos/zk", "")
         self.write("mesos-master/quorum", "2")
-        self.refused(f"{self.folder}/mesos-master/quorum: --quorum: it needs --zk", *wrapper)
+        self.refused(f"{self.folder}/mesos-master/quorum: --quorum: requires --zk", *wrapper)
         self.write("default/mesos-master", "ZK=`cat /no/zk`")
         self.refused(f"{self.folder}/default/mesos-master: it failed in bash", *wrapper)
 

@@ -101,9 +101,9 @@ class KeySets(ModuleCase):
                           (key_set(one.jwk(use="enc")), "keys[0]: expected 'use' to be sig"),
                           (key_set(one.jwk(x="AQ")), "do not form a valid public key"),
                           (key_set(Signer("weak", "RS256", 1024).jwk()), "2048 to"), (key_set(*[one.jwk()] * 101), "at most 100 keys"),
-                          (key_set(Signer("s", "HS256").jwk()), "needs the parameter algorithm"), (" " * 1048577, "at most 1048576")):
+                          (key_set(Signer("s", "HS256").jwk()), "requires the 'algorithm' parameter"), (" " * 1048577, "at most 1048576")):
             self.refused_start(why, *self.flags(text))
-        self.refused_start("pass it in the parameter jwks_file", *self.flags(key_set(one.jwk()), "key_file"))
+        self.refused_start("pass the file in the 'jwks_file' parameter", *self.flags(key_set(one.jwk()), "key_file"))
         self.refused_start("exactly one of", *self.flags("", key_file="other"))
 
 

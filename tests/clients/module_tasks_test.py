@@ -198,7 +198,7 @@ class Containers(ModuleCase):
         self.assertEqual(meseta("execute", *self.modules, "--isolation", "keeper", "--command", "ulimit -n").stdout, "77\n")
         self.refused("--master and --modules cannot be combined", "execute", *self.modules, "--master", "127.0.0.1:1", "--command", "true")
         self.refused_start("--isolation: module 'wrapper': its kind is containerizer", *self.modules, "--isolation", "wrapper")
-        self.refused_start("or modules that --modules loads", "--isolation", "keeper")
+        self.refused_start("or a module loaded with --modules", "--isolation", "keeper")
 
 
 class Oversubscription(ModuleCase):

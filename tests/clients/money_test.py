@@ -47,8 +47,8 @@ class Money(unittest.TestCase):
         self.assertAlmostEqual(float(money["roles"]["data"]), 5 * 50 / 125, delta=0.01)
         self.assertRegex((self.folder / "out/summary.txt").read_text(), r"(?s)12 EUR for the run, 8,760 EUR a month.*shop +56.\d % +6.75 ")
         page = page_of(self.folder / "out")
-        self.assertTrue(page["answer"].endswith("for 8,760 EUR a month."))
-        rows, = (table["rows"] for table in page["tables"] if table["title"] == "Money by role")
+        self.assertTrue(page["answer"].endswith("at a cost of 8,760 EUR a month."))
+        rows, = (table["rows"] for table in page["tables"] if table["title"] == "Cost by role")
         self.assertEqual([row[0] for row in rows], ["Role", "shop", "data", "(idle)"])
 
     def test_prices_change_no_event_and_agents_without_one_are_named(self) -> None:
@@ -69,8 +69,8 @@ class Money(unittest.TestCase):
         goals = Run(self.folder, PRICED + "goals: [money.monthly <= 8760, money.roles.data < 1.9, money.idle < 3.3]").summary["goals"]
         self.assertEqual([goal["met"] for goal in goals], [True, False, True])
         for scenario, goal, error in ((PRICED, "money.roles.web < 1", "there is no role 'web'"),
-                                      (PRICED, "money.total < 1 for web", "counted by role"),
-                                      (PRICED, "money.total < 1 from 1m", "only for the whole run"),
+                                      (PRICED, "money.total < 1 for web", "tracked per role"),
+                                      (PRICED, "money.total < 1 from 1m", "only over the whole run"),
                                       (SERIAL, "money.total < 1", "no agent has a price")):
             self.scenario.write_text(scenario + f"goals: [{goal}]")
             ran = meseta("run", self.scenario)

@@ -119,10 +119,10 @@ class Pulls(ImageTest):
 
     def test_the_words_of_the_registry_are_shown(self) -> None:
         self.server.pages[self.manifest] = (403, {}, b'{"errors": [{"code": "DENIED", "message": "quota\\u001b used"}]}')
-        self.refused("(it says: quota? used)", self.name)
+        self.refused("(server message: quota? used)", self.name)
         for body in b'{"details": "locked"}', b"locked\r\n":
             self.server.pages.update({self.manifest: self.challenge, self.token: (401, {}, body)})
-            self.refused("(it says: locked)", self.name)
+            self.refused("(server message: locked)", self.name)
 
 
 if __name__ == "__main__":

@@ -114,7 +114,7 @@ class Inputs(RunTest):
         self.assertEqual(set(self.hosts("cluster.rack.count=4").values()), {"a", "b", "c", "rack-0003"})
         self.hosts("cluster.rack.count=4", "faults=[{at: 1s, kind: crash, agents: rack-0003}]")
         for count, name in ((2, "c"), (4, "rack-0000")):
-            self.assertIn(f"there are no agents '{name}'",
+            self.assertIn(f"no agents match '{name}'",
                           self.error(f"cluster.rack.count={count}", f"faults=[{{at: 1s, kind: crash, agents: {name}}}]"))
         self.assertIn("two agents have the name 'a'", self.error("cluster.rack.names=[a, b, a]"))
         self.assertIn("two agents have the name 'rack-0002'", self.error("cluster.rack.names=[rack-0002]"))

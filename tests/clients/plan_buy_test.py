@@ -176,7 +176,8 @@ class Buy(PlanCase):
 
     def test_says_what_it_assumes_without_domains(self) -> None:
         path = self.shop(cluster=[agents("own", 4, resources(8)), offer("new", 8, 500)])
-        for flags, count, loss in (((), 2, "No loss was simulated"), (("--failure-domain", "agent"), 3, "Each agent was lost in turn")):
+        for flags, count, loss in (((), 2, "No loss was simulated"),
+                                   (("--failure-domain", "agent"), 3, "loss of each agent was simulated in turn")):
             answer = self.plan("buy", path, "--growth", "50%", *flags, *FEW_SEEDS)
             self.assertEqual(answer["classes"]["new"], count)
             self.assertIn(loss, fact(answer, "Loss"))
@@ -247,7 +248,7 @@ class Buy(PlanCase):
     def test_warns_of_instances_that_no_goal_asks_for(self) -> None:
         answer = self.plan("buy", self.shop(goals=["tasks.running >= 16"]), "--growth", "50%", *FEW_SEEDS)
         self.assertIn("8 instances of web had no place at the end", fact(answer, "Warning"))
-        self.assertIn("Some work is not done", answer["answer"])
+        self.assertIn("Some work is left undone", answer["answer"])
 
     def test_names_the_goal_that_no_purchase_meets(self) -> None:
         answer = self.plan("buy", self.shop(goals=["outage.longest < 10s"], free_places={"a": 1, "b": 1}), *FEW_SEEDS, status=1)

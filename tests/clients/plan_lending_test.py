@@ -15,7 +15,7 @@ POLICY = {"preemption": True, "quotas": [{"role": "web", "guarantees": "cpus:3",
 
 class Questions(PlanCase):
     def test_as_many_fit_as_a_simulation_runs(self) -> None:
-        for offers, fitting, note in (("on_demand", 6, "web is lent"), ("all", 4, "web counts as not lent")):
+        for offers, fitting, note in (("on_demand", 6, "web is lent"), ("all", 4, "web is treated as not lent")):
             tasks = [task("one", 1), task("two", 1, framework="owner")]
             scenario = self.recorded(CLUSTER, tasks, {"owner": {"role": "web/shop", "offers": offers}}, policy=POLICY)
             answer = self.meseta("plan", "fit", scenario, "--task", "cpus:1;mem:1").stdout
@@ -60,7 +60,7 @@ class Import(ImportTest):
         config = {"role": "web", "guarantees": {"cpus": {"value": 1}}, "lend": True, "priority_max": 4}
         self.assertIn("policy.preemption is on", self.imported(state([agent("h")]), {"get_quota": {"status": {"configs": [config]}}}))
         self.assertIn("lend: true, priority_max: 4}", self.read())
-        self.assertIn("left out lend", self.imported(state([agent("h")], roles=[lender()], flags={"preemption": "false"})))
+        self.assertIn("left out `lend`", self.imported(state([agent("h")], roles=[lender()], flags={"preemption": "false"})))
         self.assertNotIn("true", self.read())
 
     def test_bad_values_are_refused(self) -> None:

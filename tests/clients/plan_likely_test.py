@@ -90,7 +90,7 @@ class Answers(KubernetesTest):
         self.assertEqual(self.plan("drain", "--agents", "a", "--seeds", str(answer["tasks_seed"]))["tasks"], answer["tasks"])
         shrink = self.plan("shrink", "--failure-domain", "none", "--keep", "b,c")
         self.assertEqual((shrink["steps"], shrink["stays"][0]["reason"], shrink["best_packing"]["remaining"]), ([], "scheduler", 2))
-        self.assertIn("With fewer agents, kube-scheduler can leave large", shrink["answer"])
+        self.assertIn("With fewer agents, kube-scheduler may fail to place large", shrink["answer"])
 
     def pool(self, name: str, cpus_of_pods: dict[str, list[int]]) -> list[Json]:
         """The last letter of a node's name is its zone."""
@@ -130,14 +130,14 @@ class Answers(KubernetesTest):
         self.assertTrue(self.fit([deployment("api", 1, 1)])["certain"])
         answer = self.plan("drain", "--agents", "b")
         self.assertFalse(answer["certain"])
-        self.assertRegex(self.losses_in(answer), r"^optimistic 1 custom controllers .*; here shop/db$")
+        self.assertRegex(self.losses_in(answer), r"^optimistic 1 custom controllers .*; affects shop/db$")
 
     def test_the_maximum_of_an_autoscaler_is_tried(self) -> None:
         self.imported([*map(node, "ab"), *WHOLE])
         scaler = thing("HorizontalPodAutoscaler", "api", spec={"maxReplicas": 50, "scaleTargetRef": {"kind": "Deployment", "name": "api"}})
         answer = self.fit([deployment("api", 2, 1), scaler])
         self.assertTrue(answer["fits"])
-        self.assertIn("At the maximum of the autoscalers (api 50), there is a place for 8 of 50 tasks.", answer["answer"])
+        self.assertIn("With the autoscalers at their maximum (api 50), there is a place for 8 of 50 tasks.", answer["answer"])
 
     def test_a_plan_for_zones_says_that_spread_can_make_one_node_worse(self) -> None:
         rule = {"labelSelector": {"matchLabels": {"app": "web"}}, "topologyKey": ZONE, "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"}

@@ -145,7 +145,8 @@ class Buy(MixCase):
             self.assertEqual((answer["classes"], answer["proven"]), ({"n": small, "large": large}, True), flags)
         self.assertEqual(self.plan("buy", self.shop(count_max=1), *NO_LOSS)["answer"],
                          "Buy 1 large and give up 5 n, which saves 80 EUR a month.")
-        self.assertIn("no class of agents suits late", self.plan("buy", self.shop(count_max=0), "--waiting", status=1)["answer"])
+        self.assertIn("no agent class is both suitable and large enough for late",
+                      self.plan("buy", self.shop(count_max=0), "--waiting", status=1)["answer"])
 
     def test_adds_the_tasks_of_a_file(self) -> None:
         file = self.folder / "web.yaml"
@@ -195,8 +196,8 @@ class Buy(MixCase):
 
     def test_refuses_what_it_cannot_do(self) -> None:
         self.refused(("buy", self.shop(), "--growth", "10001%"), "0% to 10000%")
-        self.refused(("buy", self.shop(), "--share", "50%"), "nothing is simulated")
-        self.refused(("buy", self.state([machines("n", 1, 8)], one_each("n", 1, 1))), "no class of agents has a price")
+        self.refused(("buy", self.shop(), "--share", "50%"), "applies only to a simulation")
+        self.refused(("buy", self.state([machines("n", 1, 8)], one_each("n", 1, 1))), "no agent class has a price")
 
 
 class Inputs(MixCase):

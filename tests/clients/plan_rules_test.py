@@ -75,7 +75,7 @@ class Fit(RulesCase):
 
     def test_waiting_tasks_can_take_the_room(self) -> None:
         scenario = self.cluster([node("a", cordoned=True), node("b")], "runs,a,2", "waits,,3", "never,,9")
-        self.assertIn("4 more tasks fit now, limited by cpus, or 1 after the waiting",
+        self.assertIn("4 more tasks fit now, limited by cpus, or 1 if the waiting tasks are placed first",
                       self.plan("fit", scenario, "--task", "cpus:1")["answer"])
         answer = self.drain(scenario)
         self.assertFalse(answer["certain"])
@@ -144,7 +144,7 @@ class Drain(RulesCase):
     def test_a_drained_agent_counts_for_spread(self) -> None:
         rules = [{**WEB, "spread": [{"tasks": ["app == web"], "per": "hostname"}]}]
         answer = self.drain(self.cluster([node("a"), node("b")], "t,a,1,web", "u,b,1,web", rules=rules), 1)
-        self.assertIn("once they are deleted", answer["notes"][0])
+        self.assertIn("once those agents are deleted", answer["notes"][0])
 
     def test_simulated_tasks_keep_their_rules(self) -> None:
         scenario = self.scenario([node("a"), node("b")], [service("web", 2, "cpus:1;mem:1", rules="web")],

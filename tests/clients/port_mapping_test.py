@@ -220,7 +220,7 @@ class Requirements(unittest.TestCase):
 
     def test_ports(self) -> None:
         for resources, why in {
-                "cpus:1": "needs the resource ephemeral_ports",
+                "cpus:1": "needs the ephemeral_ports resource",
                 "ephemeral_ports:[32000-40000]": "ephemeral_ports and ports overlap in [32000-32000]",
                 "ephemeral_ports:[1023-4000]": "privileged ports overlap in [1023-1023]",
                 "ephemeral_ports:[32768-57344]": "ephemeral_ports and the host's local ports overlap in [57344-57344]",
@@ -238,7 +238,7 @@ class Requirements(unittest.TestCase):
                 "--eth0-name=none": "there is no network interface 'none'",
                 "--eth0-name=lo": "lo is not an Ethernet interface",
                 "--eth0-name=bare": "bare has no IPv4 address",
-                "--egress_rate_limit_per_container=1250000001": "the network interface public carries only 1250000000",
+                "--egress_rate_limit_per_container=1250000001": "the network interface public supports only 1250000000",
                 "--ingress-rate-limit-per-container=1023": "expected 0, or at least 1KB",
                 "--ingress-rate-per-cpu=101GB": "to 100GB",
                 "--egress-rate-per-cpu=1MB --egress-rate-limit-per-container=1MB": "are mutually exclusive",

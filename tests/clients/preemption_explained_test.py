@@ -38,7 +38,7 @@ class Explained(CommandTest, reference.MetricsCase):
         cluster.quota("urgent", priority_max=10)
         answer = self.says("Capacity for 1 task of 'report' (priority 10) is held on agent 'node-1', where 1 task ('job') must end within")
         self.assertEqual((answer["reason"], answer["shapes"][0]["victims"][0]["task_id"]), ("preempting", "job"))
-        self.assertIn("Task 'report' is not launched yet", self.ok("why", "report"))
+        self.assertIn("Task 'report' has not been launched yet", self.ok("why", "report"))
         self.assertIn("It is being preempted for a higher-priority demand in role 'urgent', and must end within", self.ok("why", "job"))
         self.assertEqual(self.rows("tasks")[0][-2:], ["0", "urgent"])
         self.assertEqual(cluster.api.page("/metrics/snapshot")["allocator/holds"], 1)
@@ -115,7 +115,8 @@ class Explained(CommandTest, reference.MetricsCase):
         self.assertEqual([(one["role"], one["lent"]["cpus"], one["borrowed"]["cpus"]) for one in self.json("quota")["loans"]],
                          [("batch", 0, 3), ("urgent", 3, 0)])
         urgent = cluster.urgent()
-        self.assertIn("urgent lends nothing more while a framework takes offers without a demand: 'reports'.", self.ok("quota"))
+        self.assertIn("urgent makes no new loans while a framework receives offers without declaring a demand: 'reports'.",
+                      self.ok("quota"))
         metrics = cluster.api.page("/metrics/snapshot")
         self.assertEqual([value for key, value in metrics.items() if "/loans/" in key], [3, 3, 1])
         self.assert_listed({key: 0 for key in metrics if key.split("/")[1] in ("preemptions", "lost_work_secs", "holds", "loans")},
@@ -135,7 +136,7 @@ class Explained(CommandTest, reference.MetricsCase):
         cluster.master.command.remove("--preemption")
         cluster.master.start()
         wait_until(lambda: cluster.logged("lending_off"))
-        self.assertIn("until the masters have --preemption", self.ok("quota"))
+        self.assertIn("until the masters run with --preemption", self.ok("quota"))
 
 
 class Services(ServiceCase):

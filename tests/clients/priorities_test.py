@@ -81,7 +81,7 @@ class Operators(PriorityCase):
         request = {"role": "web", "guarantee": [scalar("cpus", 1)]}
         self.assertIn(b"has no quota", self.api.call("REMOVE_QUOTA", role="web").body)
         self.api.change("SET_QUOTA", quota_request=request)
-        self.assertIn(b"has a quota already", self.api.send("POST", "/quota", request).body)
+        self.assertIn(b"already has a quota", self.api.send("POST", "/quota", request).body)
         self.assertEqual(self.api.send("DELETE", "/quota/web").status, 200)
         self.assertEqual(self.highest("web"), "7")
 

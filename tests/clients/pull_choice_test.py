@@ -51,18 +51,18 @@ class Platforms(Choice):
                            ("amd64/v4", "avx512bw avx512cd avx512dq avx512vl")):
             about.write_text(f"{about.read_text()} {more}")
             self.assertEqual(self.mark(name, "--force"), best)
-        self.refused("not for linux on amd64/v4; it is for linux/amd64/v5 linux/arm64", self.index("amd64/v5", "arm64"))
+        self.refused("not available for linux on amd64/v4; it is available for linux/amd64/v5 linux/arm64", self.index("amd64/v5", "arm64"))
         self.assertEqual(self.mark(self.index("arm64", "386")), "386")
 
     def test_a_single_image_for_another_computer_is_named(self) -> None:
-        for change, status, words in (({}, 0, ""), ({"architecture": "vax"}, 0, "warning: image one: it is for linux/vax"),
+        for change, status, words in (({}, 0, ""), ({"architecture": "vax"}, 0, "warning: image one: it is built for linux/vax"),
                                       ({"os": "windows"}, 1, "")):
             image = marked("one")
             image.config = json.dumps({**json.loads(image.config), **change}).encode()
             image.save(self.images + "/one.tar")
             ran = self.pull("one")
             self.assertEqual((ran.returncode, ran.stderr.split(",")[0]), (status, words))
-        self.assertIn("it is for windows/", ran.stdout)
+        self.assertIn("it is built for windows/", ran.stdout)
 
 
 @unittest.skipIf(MISSING, MISSING)

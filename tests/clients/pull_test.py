@@ -223,7 +223,7 @@ class Names(ImageTest):
             if fits:
                 self.assertEqual(self.found("many"), ["a"])
             else:
-                self.refused("not for linux on " + ARCHITECTURE, "many")
+                self.refused("not available for linux on " + ARCHITECTURE, "many")
 
     def test_broken_images_are_refused(self):
         image = self.image("a")

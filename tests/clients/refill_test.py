@@ -73,7 +73,7 @@ class Refills(unittest.TestCase):
         before = sorted(self.sandbox.parent.rglob("*"))
         for parts in ((), ("x",), (9, "list"), (-1, "list", "HUP", "a"), (9, *("list", "HUP", "a") * 257)):
             self.framework.call("MESSAGE", message=self.message(*parts))
-        self.refused("a name without a folder", 1, "../list", "HUP", "a")
+        self.refused("a plain file name, not a path", 1, "../list", "HUP", "a")
         self.refused("Is a directory", 2, "folder", "HUP", "a")
         self.refused("a name such as HUP", 3, "list", "HOP", "a")
         self.assertEqual(sorted(self.sandbox.parent.rglob("*")), before)

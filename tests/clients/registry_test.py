@@ -129,7 +129,7 @@ class Backups(RegistryCase):
                            f"{self.folder}/url": f"file://{self.folder}/url"}.items():
             self.refused(why, "backup", place, self.file)
             self.refused(why, "copy", place, self.folder / "new")
-        self.refused("the same place", "copy", empty.folder.name, empty.folder.name + "/")
+        self.refused("the same location", "copy", empty.folder.name, empty.folder.name + "/")
         self.refused("FILE must be a path", "restore", "zk://me:sesame@127.0.0.1:1/a", self.file)
         for before in ((), ("copy", "a", "b")):
             self.refused("unexpected argument 'zk://...'", *before, "zk://me:sesame@127.0.0.1:1/a")

@@ -85,7 +85,7 @@ class Unreachable(RemovedCase):
                              "Task 'web' was on agent 'localhost', which is marked unreachable.")
             kill = subprocess.run([MESETA, "kill", "--master", f"127.0.0.1:{self.master.port}", "web"],
                                   capture_output=True, text=True, check=False)
-            self.assertIn("the agent of the task 'web' is unreachable", kill.stderr)
+            self.assertIn("the agent running task 'web' is unreachable", kill.stderr)
             first = Subscription(self, self.api).next("SUBSCRIBED")["get_state"]["get_tasks"]
             self.assertEqual(states(first["unreachable_tasks"]), [("web", "UNREACHABLE")])
         finally:

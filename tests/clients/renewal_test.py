@@ -50,7 +50,7 @@ class Renewal(RenewalCase):
         self.assertNotIn("agent_disconnected", log_of(master))
 
     def test_bad_files_leave_the_old_ones_in_force(self) -> None:
-        errors = {"half": "not the key of", "rsa": "not the key of", "ended": "expired at", "early": "is not valid before",
+        errors = {"half": "key does not match", "rsa": "key does not match", "ended": "expired at", "early": "is not valid before",
                   "open": "other users can access", "empty": "empty/ca: ", "missing": "No such file", "pipe": "not a regular file",
                   "locked": "locked/key: "}
         files = {name: self.authority.issue(name) for name in errors}

@@ -139,7 +139,7 @@ class Sacct(UsageTest):
         self.refused("invalid JSON", NODES, JSON[:-100])
         self.refused("clusters 'other' and 'lab'", NODES, JSON.replace('"lab"', '"other"', 1))
         self.assertNotIn("cannot be read", self.imported(NODES, commented + row(1, features="a|b|")))
-        self.assertIn("without Constraints", self.imported(NODES, HEAD.replace("Constraints", "Comment") + row(1)))
+        self.assertIn("without the Constraints column", self.imported(NODES, HEAD.replace("Constraints", "Comment") + row(1)))
         self.assertIn("source-1:3", self.imported(NODES, HEAD + row(1) + row(2)[:20]))
         self.assertIn("rows that cannot be read", json.dumps(self.summary()["losses"]))
 
@@ -167,7 +167,7 @@ class Records(UsageTest):
                          (2, 5_400_000, 14_400, 0.5))
         self.assertAlmostEqual(both["simulated_waiting_ms"]["mean"], 1_800_000, delta=2000)
         self.assertAlmostEqual(both["simulated_utilization"]["cpus"], 1, delta=0.01)
-        self.assertRegex(self.output("run", "cluster.yaml"), "(?s)recorded.*1h 30m.*Its error is")
+        self.assertRegex(self.output("run", "cluster.yaml"), "(?s)recorded.*1h 30m.*The replay's error is")
         self.assertEqual(self.summary("--set", "duration=2h")["recorded"]["waiting_ms"]["max"], 7_200_000)
         for setting in ("scale=2", "use=shuffled", "use=model", "submit=at_start"):
             self.assertNotIn("recorded", self.summary("--set", f"traces.{setting}"), setting)
@@ -180,7 +180,7 @@ class Records(UsageTest):
                          {"before": ("node", "0", "", "3600"), "plain": ("", "10800", "", "3600")})
         summary: Json = self.summary()
         self.assertEqual((summary["agents"], summary["tasks"]["finished"], "recorded" in summary), (1, 2, False))
-        for loss in ("1 gap of 1", "wait is unknown", "end is unknown", "still run", "joined or left", "no weights"):
+        for loss in ("1 gap of 1", "wait is unknown", "unknown end time", "still running", "joined or left", "no weights"):
             self.assertIn(loss, json.dumps(summary["losses"]))
         self.output("scenario", "from", ".", "--force", "--anonymous")
         self.assertNotRegex(self.read() + self.read("cluster-tasks.csv"), r"\b(node|plain|batch|eng|ann)\b")

@@ -217,7 +217,7 @@ class Traces(ScenarioCase):
 
     def test_priorities_that_are_not_there_are_refused(self) -> None:
         self.listed("a,1,0,1,")
-        self.assertIn("no job of the trace has a priority", self.refusal(traced()))
+        self.assertIn("no job in the trace has a priority", self.refusal(traced()))
         self.scenario["traces"][0]["format"] = "swf"
         self.assertIn("format swf has no priorities", self.refusal(traced()))
         self.pods("a,Gold,0,0,9")
@@ -240,10 +240,10 @@ class Warnings(ScenarioCase):
         self.assertNotIn("warning", self.call([urgent(1, 0, 1)]).stderr)
         said = self.call([batch("plain", 1, 0, 1)]).stderr
         self.assertIn("no framework has offers: on_demand", said)
-        self.assertIn("lends nothing while framework 'plain' takes offers", said)
+        self.assertIn("lends nothing while framework 'plain' accepts offers", said)
         self.assertIn("'r' has no framework", self.call([batch("other", 1, 0, 1, role="other")]).stderr)
         self.listed("a,1,0,1,0")
-        self.assertIn("no task is preempted for jobs with start: easy", self.call([traced("easy")]).stderr)
+        self.assertIn("jobs with `start: easy` never preempt tasks", self.call([traced("easy")]).stderr)
         self.quota["limits"] = "cpus:4"
         self.assertIn("would take back loans that they cannot use", self.call([traced("easy")]).stderr)
 

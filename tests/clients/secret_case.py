@@ -221,7 +221,7 @@ class InEachContainerizer(SecretCase):
         events.next("SUBSCRIBED")
         both = {"A": inline(sent), "B": named("marker")}
         files = mounted(inline(sent)), mounted(named("marker"), "other")
-        self.refused("a key needs a JSON file", command("true", **both, C=named("marker", key="a")), *files)
+        self.refused("a key can be read only from a JSON file", command("true", **both, C=named("marker", key="a")), *files)
         executor = {"executor_id": {"value": "own"}, "resources": SMALL,
                     "container": self.container(mounted(inline(of_executor)), files[1]),
                     "command": command(f"echo; {WAITING}", A=inline(of_executor), B=named("marker")),

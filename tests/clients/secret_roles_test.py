@@ -17,7 +17,7 @@ from secret_case import WAITING, SecretCase, command, inline, named
 
 PROGRAM = f"exec {sys.executable} {Path(__file__).resolve().with_name('executor.py')}"
 PASSWORD = named("password")
-HAS_SECRETS = "executor.executor_id: the executor has secrets of role 'eng', and the task has role 'sales'"
+HAS_SECRETS = "executor.executor_id: the executor has secrets of role 'eng', but the task has role 'sales'"
 HAS_ROLES = "the executor has run tasks of several roles"
 
 

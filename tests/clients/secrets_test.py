@@ -88,7 +88,7 @@ class WithoutRoot(secret_case.InEachContainerizer):
             daemon.start()
 
     def test_files_are_only_in_the_sandbox(self) -> None:
-        for path, why in {"/run/a": "needs an agent that runs as root", "a/../../b": "without ..", "a/": "path of a file"}.items():
+        for path, why in {"/run/a": "needs an agent that runs as root", "a/../../b": "does not contain '..'", "a/": "a file path"}.items():
             self.refused(why, "true", mounted(inline("a"), path))
 
 
@@ -131,7 +131,7 @@ class References(SecretCase):
         self.store("eng/db", '{"list": []}')
         self.store("eng/empty", "\n")
         for secret, why in ((inline(b"a\0"), "NUL bytes"), (inline(b"\xff"), "UTF-8"), ({}, "value or a reference"),
-                            ({**named("a"), **inline("a")}, "value or a reference"), (named("db", key="a"), "no such key"),
+                            ({**named("a"), **inline("a")}, "value or a reference"), (named("db", key="a"), "does not contain this key"),
                             (named("db", key="list"), "expected a string"), (named("empty"), "the file is empty"),
                             (named("password", key="a"), "invalid JSON at column 1")):
             self.refused(why, command("true", A=secret))
@@ -145,7 +145,7 @@ class References(SecretCase):
             self.store(f"eng/{name}", "a" * size)
         texts = dict.fromkeys("ABCD", named("text"))
         self.assertEqual(self.output(command("echo ${#D}", **texts)), "100000\n")
-        self.refused("400000 bytes in all variables", command("true", **texts, E=inline("a")))
+        self.refused("400000 bytes in total across all variables", command("true", **texts, E=inline("a")))
         self.refused("at most 100000 bytes", command("true", A=named("longer")))
         self.refused("at most 1048576 bytes", "true", mounted(named("larger")))
         self.refused("volume e: the secrets are too large", "true", *(mounted(named("file"), path) for path in "abcde"))

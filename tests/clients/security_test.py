@@ -293,7 +293,7 @@ class Certificates(SecurityTest):
         for flags, why in ((("--ssl-key-file", key), "needs --ssl-enabled"),
                            (("--ssl-enabled",), "needs --ssl-cert-file and --ssl-key-file"),
                            (("--ssl-enabled", "--ssl-cert-file", cert, "--ssl-key-file", other),
-                            "not the key of the certificate"),
+                            "the key does not match the certificate"),
                            (("--ssl-enabled", "--ssl-cert-file", cert, "--ssl-key-file", "no.key"),
                             "no.key: cannot read the key: No such file or directory")):
             self.assertIn(why, refusal("master", *flags))

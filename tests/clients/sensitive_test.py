@@ -32,8 +32,8 @@ class ValuesOfEnvFiles(ComposeCase):
     def test_they_outlast_a_restart_of_the_agent_without_being_stored(self) -> None:
         master, = self.start_masters()
         agent = self.add_machine("first")
-        self.assertIn("backups need the masters' key", self.deploy(self.file))
-        self.assertNotIn("backups", self.deploy(self.file))
+        self.assertIn("restoring a backup requires the masters' key", self.deploy(self.file))
+        self.assertNotIn("backup", self.deploy(self.file))
         self.assertIn("backup_key", [note["kind"] for note in json.loads(self.meseta("doctor", "--json", status=None))["notes"]])
         self.assertEqual(self.with_words(master, agent), set())
         self.assertNotIn(self.words["CHECK"], self.leaders_page("/state"))
@@ -70,7 +70,7 @@ class ValuesOfEnvFiles(ComposeCase):
         self.assertIn(self.words["VARIABLE"].encode(), self.backup(leader, "before"))
         second = self.instances("db")
         standby.stop()
-        self.until(lambda: "backups need" in self.deploy(self.file, "--set", "services.db.environment.A=b"))
+        self.until(lambda: "restoring a backup requires" in self.deploy(self.file, "--set", "services.db.environment.A=b"))
         self.assertNotIn(self.words["VARIABLE"].encode(), self.backup(leader, "after"))
         self.assertEqual(self.instances("db"), second)
 

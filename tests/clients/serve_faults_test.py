@@ -251,7 +251,7 @@ class Command(FaultCase):
         for words, error in {"lose_cal": "lose_call", "lose": "no target", "lose --agents rak": "rack", "--for 1s": "needs a KIND",
                              "lose_call --after OFFERS": "expected one of ACCEPT", "lose_call --number 2": "needs 'after'",
                              "lose_call --after KILL --number 0": "number", "new_leader --agents rack": "no target",
-                             "restart --agents rack --for 1s": "ends at once", "kill_framework": "meseta check"}.items():
+                             "restart --agents rack --for 1s": "has no duration", "kill_framework": "meseta check"}.items():
             done = meseta("fault", *words.split(), "--master", self.served.address)
             self.assertEqual(done.returncode, 2, done)
             self.assertIn(error, done.stderr)

@@ -123,7 +123,7 @@ class Frameworks(unittest.TestCase):
         framework = started(self, Served(SMALL + "policy: {roles: [web]}")).framework(role="other")
         framework.subscribe()
         self.addCleanup(framework.disconnect)
-        self.assertIn("'other' is not among", framework.next("ERROR", "SUBSCRIBED")["error"]["message"])
+        self.assertIn("'other' is not listed in", framework.next("ERROR", "SUBSCRIBED")["error"]["message"])
 
     def test_the_pid_in_a_url_is_no_login(self) -> None:
         served = started(self, Served(ENDLESS, *FAST))
@@ -158,7 +158,7 @@ class Frameworks(unittest.TestCase):
 class Leaders(unittest.TestCase):
     def test_without_a_leader_only_its_own_pages_answer(self) -> None:
         served = started(self, Served(SMALL + "policy: {masters: 1}\nfaults: [{kind: crash, master: leader, at: 1s, for: 100d}]", *FAST))
-        served.prints("no master leads")
+        served.prints("there is no leader")
         self.assertEqual({status_of(served, path) for path in OWN_PAGES}, {200})
         self.assertEqual({status_of(served, path) for path in [*LEADER_PAGES, "api/v1/scheduler"]}, {503})
 

@@ -82,7 +82,7 @@ class InAFolder(NamespaceCase):
             self.assertEqual(waits.wait(90), 1)
 
         self.up(service())
-        for other, how in (("rollback web", "has version 1 now"), ("scale web=0", "was scaled to 0"), ("down web", "was taken down")):
+        for other, how in (("rollback web", "is now at version 1"), ("scale web=0", "was scaled to 0"), ("down web", "was taken down")):
             overtake(*other.split())
             self.assertIn(f"superseded this one: web {how}", self.log())
 
@@ -249,7 +249,7 @@ class Choice(NamespaceCase):
         self.addCleanup(self.meseta, "down", "--state-dir", str(self.folder / "home/meseta/services"))
         self.until(lambda: "ready" in self.meseta("ps", status=None))
         self.assertIsNone(first.poll())
-        self.assertIn("--wait does not end this `up`", self.log())
+        self.assertIn("so it does not exit after --wait", self.log())
         self.assertRegex(self.meseta("ps", "--master", self.masters), r"\(folder\) +web +ready")
         self.variables["XDG_STATE_HOME"] = str(self.folder / "other")
         self.assertIn(f"`meseta ps --master {self.masters}`", self.meseta("ps", status=2))
@@ -278,7 +278,7 @@ class Choice(NamespaceCase):
         threading.Thread(target=server.serve_forever).start()
         self.addCleanup(server.shutdown)
         self.masters = f"127.0.0.1:{server.server_port}"
-        self.assertIn("has no namespaces", self.meseta("ps", status=2))
+        self.assertIn("does not support namespaces", self.meseta("ps", status=2))
         del self.variables["MESETA_NAMESPACE"]
         self.start("up", self.file(service()))
         self.until(lambda: re.search(r"\(folder\) +web", self.meseta("ps", "--master", self.masters, status=None)))

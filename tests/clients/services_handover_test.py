@@ -105,7 +105,7 @@ class Handover(ApiCase):
         scheduler = self.scheduler("--leader-timeout", "20s")
         self.up(service())
         scheduler.send_signal(signal.SIGSTOP)
-        self.assertIn("has not ended", self.meseta("handover", "--wait", "0s"))
+        self.assertIn("has not exited", self.meseta("handover", "--wait", "0s"))
         scheduler.send_signal(signal.SIGCONT)
         self.meseta("scale", "web=2")
         self.assertEqual(self.tasks(), ["web.1", "web.2"])

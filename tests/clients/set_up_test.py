@@ -38,7 +38,7 @@ class SetUp(JoinedCase):
             first.prefix = [shutil.which("setpriv") or "", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups"]
         report = first.start("init", "--attributes", "rack:a", "--resources", "cpus:2")
         self.assertIn("the registry is in SQLite", report)
-        self.assertIn("Without root", report)
+        self.assertIn("The agent is not running as root", report)
         readme = Path("README.md").read_text(encoding="utf-8").split("```yaml\n")[1].split("```")[0]
         self.assertIn("web: ready, version 1, 3/3 healthy", first.run("up", first.file(readme + "    update: {healthy_for: 10ms}\n")))
         self.assertRegex(first.run("ps"), r"shop +web +ready")
@@ -91,7 +91,7 @@ class SetUp(JoinedCase):
     def test_a_failure_names_its_cause_and_leaves_nothing(self) -> None:
         first, other, late = self.host("first"), self.host("other"), self.host("late")
         with socket.create_server(("127.0.0.1", first.port + 1)):
-            self.assertIn(f"the agent needs the port {first.port + 1}", first.refusal("init", *first.flags))
+            self.assertIn(f"the agent needs port {first.port + 1}", first.refusal("init", *first.flags))
         self.assertIn("cpus:many", first.refusal("init", "--resources", "cpus:many", *first.flags))
         self.assertFalse(first.folder.exists())
         token, = first.init()

@@ -376,9 +376,10 @@ class Trust(SlurmTest):
             def output(*command: str, flags: tuple[str, ...] = flags) -> str:
                 return " ".join(self.meseta(*command, "cluster.yaml", "--seeds=1..4", *flags).stdout.split())
             size, sweep = output("plan", "size", "--goal", goal), output("sweep", "--vary=cluster.count=1,9")
-            for text, claims in ((size, ("95 % confidence", "To show a chance", "±")), (sweep, ("95 % confidence", "±", "clearly."))):
+            for text, claims in ((size, ("95 % confidence", "chance of meeting", "±")),
+                                 (sweep, ("95 % confidence", "±", "the difference is clear."))):
                 self.assertEqual([claim in text for claim in claims], [claimed] * len(claims), text)
-                self.assertEqual("No confidence is claimed" in text, not claimed, text)
+                self.assertEqual("No confidence level is given" in text, not claimed, text)
             self.assertEqual(json.loads(output("plan", "size", "--goal", goal, "--json"))["chance"]["low"] > 0, claimed)
 
     def test_a_sweep_takes_more_than_two_seeds_only_if_they_can_matter(self) -> None:
@@ -388,13 +389,14 @@ class Trust(SlurmTest):
         for flags, seeds in (((), 2), (("--seeds=1..3",), 3), (("--set=traces.use=shuffled",), 10), ((fault,), 10),
                              ((noise, "--show=launch_latency.max"), 10), (("--set=goals=[job_waiting.mean < 9h]",), 10)):
             ran = self.meseta("sweep", "cluster.yaml", "--vary=cluster.count=2,9", "--out=swept", *flags)
-            self.assertEqual((ran.returncode, "hardly differ, so" in " ".join(ran.stdout.split())), (0, seeds == 2), ran.stderr)
+            self.assertEqual((ran.returncode, "nearly the same results, so" in " ".join(ran.stdout.split())), (0, seeds == 2), ran.stderr)
             runs = Path(self.folder, "swept/runs.jsonl").read_text(encoding="utf-8").splitlines()
             self.assertEqual([json.loads(run)["seed"] for run in runs], 2 * [*range(1, seeds + 1)], flags)
 
     def test_the_noise_of_a_real_log_gives_no_confidence(self) -> None:
         self.imported(*(file.read_text(encoding="utf-8") for file in sorted(Path("scenarios/examples/slurm").iterdir())))
-        self.assertIn("No confidence is claimed", self.meseta("sweep", "cluster.yaml", "--vary=cluster.count=24,30", "--seeds=1..4").stdout)
+        self.assertIn("No confidence level is given",
+                      self.meseta("sweep", "cluster.yaml", "--vary=cluster.count=24,30", "--seeds=1..4").stdout)
 
     def test_a_drain_leaves_room_for_the_error(self):
         self.imported(log([job(waited=hours) for hours in (0, 1, 2, 2)]), site(3))

@@ -104,7 +104,7 @@ class Passwords(EtcdCase):
         etcd = started(self, ManagedEtcd())
         etcd.require_passwords()
         self.says(self.master(etcd.url()), "add USER:PASSWORD@")
-        self.says(self.master(etcd.url("agent:sesame")), "read and write the prefix /meseta/")
+        self.says(self.master(etcd.url("agent:sesame")), "read and write access to the prefix /meseta/")
         master = self.master(etcd.url("master:sesame2"))
         self.says(master, "wrong user or password")
         etcd.call("auth/user/changepw", name="master", password="sesame2")

@@ -132,7 +132,7 @@ class OnEtcd(EachStore):
         self.up(service())
         self.url = self.server.new_url()
         leader_of(self.master())
-        self.assertIn("does not know them", self.meseta("up", self.file(service()), "--master", self.url, status=2))
+        self.assertIn("does not know these services", self.meseta("up", self.file(service()), "--master", self.url, status=2))
         self.meseta("up", self.file(service()), "--master", f"file://{self.folder}/url")
 
 

@@ -71,8 +71,8 @@ class StoreFlags(StoreCase, ModuleCase):
 
     def test_flags_of_another_store_are_named(self) -> None:
         master = ("master", "--port", "0", "--work-dir", str(self.folder / "work"))
-        self.refused("--standby: it is for masters that share a folder", *master, "--zk", self.url, "--standby")
-        self.refused("--quorum: it needs --store", *master, "--quorum", "2")
+        self.refused("--standby: applies only to masters that share a folder", *master, "--zk", self.url, "--standby")
+        self.refused("--quorum: requires --store", *master, "--quorum", "2")
         self.logging("--store", self.url, "--leader-timeout", "5s", kind="master")
         with unittest.mock.patch.dict(os.environ, MESOS_QUORUM="2"):
             self.logging("--session-timeout", "5s", kind="master")

@@ -68,7 +68,7 @@ class EachServer(EachStore):
         first, second = self.master(level="debug", timeout="5mins"), self.master(timeout="60s")
         wait_until(lambda: log_of(first).count("/healthz") > 1)
         first.stop(signal.SIGKILL)
-        self.await_no_leader(second, f"{address(first)} has ended")
+        self.await_no_leader(second, f"{address(first)} has exited")
 
     def test_masters_are_listed_while_the_store_is_down(self) -> None:
         first, second = (self.master(timeout="3s") for _ in range(2))

@@ -147,23 +147,23 @@ class Rows(SweepCase):
         out, _ = self.sweep("--vary", "cluster.*.count=1,3", "--show", "waiting.mean", "--show", "tasks.finished")
         self.assertRegex(out, r"\n  1 +0 of 10 +\d+m \d+s ± .* 200 ± 0\n  3 +10 of 10 ")
         out, _ = self.sweep("--set", "goals=[]", "--vary", "cluster.*.count=1,3", "--show", "waiting.mean", "--show", "tasks.finished")
-        self.assertIn("waiting.mean is lowest with 3, clearly.\ntasks.finished does not differ.\n", out)
+        self.assertIn("waiting.mean is lowest with 3, and the difference is clear.\ntasks.finished does not differ.\n", out)
         out, _ = self.sweep("--vary", "frameworks.batch.duration=2m,1m,60s", "--vary", "cluster.*.count=1,2", "--show", "waiting.mean",
                             "--set", "goals=[]")
         self.assertIn("Over all values of cluster.*.count, waiting.mean is lowest with 1m. Not clearly different: 60s.\n", out)
 
     def test_only_cells_that_meet_the_goals_are_recommended(self) -> None:
         out, _ = self.sweep("--vary", "cluster.*.count=1,3,4", "--show", "utilization.cpus", "--out", "out")
-        self.assertIn("2 of 3 settings meet the goals; of these, cluster.*.count=3 has the highest use of CPUs, ", out)
+        self.assertIn("2 of 3 settings meet the goals; of these, cluster.*.count=3 has the highest CPU utilization, ", out)
         self.assertIn('"agents in each class = 3" has the highest', page_of(self.folder / "out")["answer"])
-        self.assertIn("Where the goals are met, utilization.cpus is highest with 3, clearly.", out)
+        self.assertIn("Among the settings that meet the goals, utilization.cpus is highest with 3, and the difference is clear.", out)
         self.assertEqual([(line["meets_goals"], line["recommended"]) for line in self.lines("out/cells.jsonl")],
                          [(False, False), (True, True), (True, False)])
         out, _ = self.sweep("--vary", "cluster.a.count=1,5", "--vary", "cluster.b.count=1,6", "--show", "agents")
         self.assertIn("of these, cluster.a.count=5 and cluster.b.count=1 has the lowest number of agents, 6.", out)
         self.assertIn("Only cluster.*.count=3 meets the goals;", self.sweep("--vary", "cluster.*.count=1,3")[0])
         out, _ = self.sweep("--vary", "frameworks.batch.duration=5m,6m")
-        self.assertIn("No setting meets the goals, in any seed.", out)
+        self.assertIn("No setting meets the goals with any seed.", out)
         self.assertNotIn("lowest", out)
 
     def test_of_equal_cells_the_next_figure_decides(self) -> None:
@@ -173,8 +173,8 @@ class Rows(SweepCase):
 
     def test_a_cluster_does_not_win_by_leaving_out_large_jobs(self) -> None:
         (self.folder / "queue.yaml").write_text(two_jobs(self.folder))
-        self.assertIn("cluster.node.count=4 has room for the most jobs.", self.sweep("--vary", "cluster.node.count=1,4")[0])
-        self.assertIn("cluster.node.count=5 has the lowest mean wait of jobs", self.sweep("--vary", "cluster.node.count=1,4,5")[0])
+        self.assertIn("cluster.node.count=4 fits the most jobs.", self.sweep("--vary", "cluster.node.count=1,4")[0])
+        self.assertIn("cluster.node.count=5 has the lowest mean job wait time", self.sweep("--vary", "cluster.node.count=1,4,5")[0])
 
     def test_any_number_of_jobs_gives_the_same_files(self) -> None:
         self.assertEqual(self.sweep(*GRID, "--jobs", "1", "--out", "one"), self.sweep(*GRID, "--jobs", "1024", "--out", "many"))
@@ -203,10 +203,10 @@ class Rows(SweepCase):
         for flags, message in [
                 (["--vary", "cluster.a.count"], "expected PATH=A,B,C"),
                 (["--vary", "cluster.a.count=1,,2"], "expected a list without empty values"),
-                (["--vary", "cluster.a.count=1,2,1"], "expected each value once"),
+                (["--vary", "cluster.a.count=1,2,1"], "expected a list without duplicate values"),
                 (["--vary", "cluster.a.count=5..1"], "expected an ascending range"),
                 (["--vary", "cluster.a.count=1..5:0"], "expected an ascending range"),
-                (["--vary", "cluster.a.count=1", "--vary", "cluster.a.count=2"], "expected each path once"),
+                (["--vary", "cluster.a.count=1", "--vary", "cluster.a.count=2"], "expected each path only once"),
                 (["--vary", "cluster.a.count=1,many"], "--vary cluster.a.count=many: count is 'many'"),
                 (["--vary", "cluster.c*.count=1"], "--vary cluster.c*.count=1: no item matches 'c*'"),
                 (["--vary", "seed=1,2"], "seeds are set by --seeds"),
@@ -239,7 +239,7 @@ class SharedFolder(SweepCase):
         done = {path: path.stat().st_ino for path in self.rows_in("out")}
         # It does not wait for the claims of a process that has died on this computer.
         _, errors = self.sweep(*SLOW, "--out", "out", "--take-over-after", "24h")
-        self.assertIn(f"has simulated {12 - len(done)} of 12 runs", errors)
+        self.assertIn(f"process simulated {12 - len(done)} of 12 runs", errors)
         self.assertEqual(done, {path: path.stat().st_ino for path in done})
         self.assert_same_files("whole", "out")
 
@@ -247,11 +247,11 @@ class SharedFolder(SweepCase):
         self.sweep("--vary", "cluster.a.count=1,2", "--seeds", "1..2", "--out", "out")
         wider = ["--vary", "cluster.a.count=3,2,1", "--seeds", "1..3"]
         (self.folder / "queue.yaml").write_text("# A comment changes nothing.\n" + SCENARIO)
-        self.assertIn("has simulated 5 of 9 runs", self.sweep(*wider, "--out", "out")[1])
+        self.assertIn("process simulated 5 of 9 runs", self.sweep(*wider, "--out", "out")[1])
         emptied, flipped = self.rows_in("out")[:2]
         emptied.write_bytes(b"")
         flipped.write_bytes(flipped.read_bytes()[:40] + b"x" + flipped.read_bytes()[41:])
-        self.assertIn("has simulated 2 of 9 runs", self.sweep(*wider, "--out", "out")[1])
+        self.assertIn("process simulated 2 of 9 runs", self.sweep(*wider, "--out", "out")[1])
         (self.folder / "queue.yaml").write_text(SCENARIO.replace("tasks: 200", "tasks: 100"))
         self.assertEqual(self.sweep(*wider, "--out", "out"), self.sweep(*wider, "--out", "fresh"))
         self.assert_same_files("fresh", "out")
@@ -293,9 +293,9 @@ class SharedFolder(SweepCase):
                 break
         out, _ = sweep.communicate(timeout=200)
         self.assertEqual(sweep.returncode, 3)
-        self.assertRegex(out, r"Failed: a run was terminated by a signal: Killed.* Repeat it: meseta run queue.yaml .*--seed \d")
+        self.assertRegex(out, r"Failed: a run was terminated by a signal: Killed.* To reproduce: meseta run queue.yaml .*--seed \d")
         self.assertEqual(sum(row["error"] != "" for row in self.table("out/runs.csv")), 1)
-        self.assertIn("has simulated 1 of 12 runs", self.sweep(*SLOW, "--out", "out")[1])
+        self.assertIn("process simulated 1 of 12 runs", self.sweep(*SLOW, "--out", "out")[1])
 
 
 class Ranks(SweepCase):
@@ -314,7 +314,7 @@ class Ranks(SweepCase):
         ranks = self.mpirun()
         out, errors = ranks.communicate(timeout=200)
         self.assertEqual((ranks.returncode, out), (0, self.printed), errors)
-        shares = [int(line.split()[5]) for line in errors.splitlines() if "has simulated" in line]
+        shares = [int(line.split()[4]) for line in errors.splitlines() if "process simulated" in line]
         self.assertEqual((len(shares), sum(shares)), (3, 12), errors)
         self.assert_same_files("whole", "out")
 

@@ -53,7 +53,7 @@ class Teams(JoinedCase):
         file = self.ann.file({"services": [service("db", data={"path": "d", "size": "40MB"})]})
         self.ann.run("up", file)
         for flags in (["--dry-run"], []):
-            self.assertIn("the team ann leaves 10 MB", self.ann.refusal("up", file, "--set", "services.db.data.size=60MB", *flags))
+            self.assertIn("the team ann leaves only 10 MB", self.ann.refusal("up", file, "--set", "services.db.data.size=60MB", *flags))
         self.assertNotIn("not grown", self.ann.run("up", file, "--set", "services.db.data.size=50MB"))
         archive = self.ann.home / "db.tar"
         self.ann.run("data", "export", "db", "--file", archive)

@@ -93,7 +93,7 @@ FIREWALLS = {
                        undo="ufw disable; nft flush ruleset"),
     "nftables has Debian's empty table": Row(OWN_TABLE.replace("drop", "accept") + "'"),
     "nftables drops by default": Row(OWN_TABLE + "'",
-                                     "to the outside and from the outside to published ports; let its chain `inet own routed`"),
+                                     "to the outside and from the outside to published ports; configure its chain `inet own routed`"),
     "nftables lets only instances out": Row(OWN_TABLE + """add rule inet own routed ct state established accept;
                                             add rule inet own routed iifname "meseta*" accept'""",
                                             "blocks connections from the outside to published ports;"),

@@ -134,7 +134,7 @@ class InNamespace(InFolder):
         self.up(service(instances=3), service("large", "wc -c < large; exec sleep 600", templates=["large"]))
         self.says("large", "270000")
         self.up(service("huge", templates=["huge"], backoff="1m", update={"failures": 1, "healthy_for": "1m"}), status=1)
-        self.assertIn("template huge: the filled text would be too large", self.meseta("logs", "huge", "--stderr"))
+        self.assertIn("template huge: the rendered text would be too large", self.meseta("logs", "huge", "--stderr"))
 
     def test_a_canary_waits_for_its_promotion(self) -> None:
         self.cluster(agents="a")

@@ -33,8 +33,8 @@ class Schedulers(ServiceCase):
         first = self.foreground(self.file(service(instances=2)))
         first.send_signal(signal.SIGINT)
         self.assertEqual(first.wait(60), 0)
-        self.assertIn("no scheduler runs", self.meseta("ps"))
-        self.assertIn("no scheduler runs", self.meseta("scale", "web=1", status=2))
+        self.assertIn("no scheduler is running", self.meseta("ps"))
+        self.assertIn("no scheduler is running", self.meseta("scale", "web=1", status=2))
         self.meseta("kill", "web.1")
         second = self.foreground()
         self.until(lambda: self.tasks() == ["web.2", "web.3"])
@@ -126,7 +126,7 @@ class Schedulers(ServiceCase):
         first.kill()
         first.wait()
         other = f"127.0.0.1:{closed_port(self)}"
-        self.assertIn("for another cluster", self.meseta("up", "--master", other, status=2))
+        self.assertIn("for each cluster", self.meseta("up", "--master", other, status=2))
         self.variables["MESETA_MASTER"] = f"{other},{self.masters}"
         self.foreground()
         self.assertEqual([framework["name"] for framework in self.cluster.page("/state")["frameworks"]], ["shop"])

@@ -100,7 +100,7 @@ class Files(OnACluster):
         done, web = self.folder / "done", service(depends_on=["migrate"])
         self.assertIn("migrate has failed", self.up(web, jobs=[{"name": "migrate", "command": "exit 3"}], status=1))
         self.assertEqual((self.ps()["detail"], self.tasks()), ("depends on migrate, which has failed", []))
-        self.assertIn("web waits for a service or job that has failed", self.meseta("restart", "web", status=1))
+        self.assertIn("web is waiting for a service or job that has failed", self.meseta("restart", "web", status=1))
         self.up({**web, "command": f"cat {done}; exec sleep 600"}, jobs=[{"name": "migrate", "command": f"sleep 0.3; echo ok > {done}"}])
         self.assertEqual(self.output(), ["ok"])
 
@@ -153,7 +153,7 @@ class Updates(OnACluster):
         (self.folder / "broken").touch()
         self.meseta("restart", "web", "--wait", "0s")
         self.until(lambda: "draining" in self.meseta("ps", "web"))
-        self.assertIn("reload exited with status 1", self.meseta("scale", "web=1", "--wait", "1500ms", status=1))
+        self.assertIn("reload command exited with status 1", self.meseta("scale", "web=1", "--wait", "1500ms", status=1))
         self.assertEqual(self.tasks(), ["web.1", "web.2"])
         (self.folder / "broken").unlink()
         self.until(lambda: self.tasks() == ["web.2"])
@@ -176,8 +176,8 @@ class Updates(OnACluster):
                              ("scale web=10001", "from 0 to 10000"), ("rollback web", "no earlier version"),
                              ("down --wait 8d", "0s to 7d"), ("ps db", "unknown service 'db'"), ("up", "a scheduler is already running in"),
                              ("up --standby x.yaml", "takes no file"), ("up --standby --leader-timeout 999ms", "1s to 20s"),
-                             ("ps --framework ../x", "--framework"), ("up scenarios/quickstart.yaml", "no services and no jobs"),
-                             (f"up {self.file(service())} --master unix://{self.folder}/other", "for another cluster")):
+                             ("ps --framework ../x", "--framework"), ("up scenarios/quickstart.yaml", "the file has no services or jobs"),
+                             (f"up {self.file(service())} --master unix://{self.folder}/other", "for each cluster")):
             self.assertIn(why, self.meseta(*command.split(), status=2), command)
         self.assertEqual(self.tasks(), ["web.1"])
 

@@ -52,7 +52,7 @@ class Sums(UsageTest):
         self.file(4, 6)
         sums = self.answer("usage", ".")
         self.assertEqual((sums["complete"], sums["ends_unknown"], sums["total"]["cpus_hours"]), (False, 1, 2))
-        self.assertRegex(self.output("usage", "."), "(?s)too low.*1 gap.*The end of 1 task is unknown")
+        self.assertRegex(self.output("usage", "."), "(?s)too low.*1 gap.*The end time of 1 task is unknown")
         self.assertIn(",7200,", self.output("usage", ".", "--csv"))
         self.assertIn(",86400,", self.output("usage", ".", "--csv", "--from", "2029-12-31", "--to", "2030-01-01"))
 
@@ -76,7 +76,7 @@ class Sums(UsageTest):
         self.assertFalse(self.answer("usage", ".")["complete"])
         (row,) = csv.DictReader(self.output("usage", ".", "--csv").splitlines())
         self.assertEqual((row["ends_unknown"], row["with_executor"]), ("1", "1"))
-        self.assertRegex(self.output("usage", "."), "(?s)too low.\nThe end of 1 task is unknown.*executors of 1 task")
+        self.assertRegex(self.output("usage", "."), "(?s)too low.\nThe end time of 1 task is unknown.*executor resources of 1 task")
 
     def test_only_the_last_line_can_be_cut_off(self) -> None:
         text = self.read(self.file(0, 2, task("a", 1), {"type": "of a later release"}))

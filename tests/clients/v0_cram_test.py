@@ -183,7 +183,7 @@ class Cram(unittest.TestCase):
         plain.send("AuthenticationStart", mechanism="PLAIN")
         early.send("AuthenticationStep", data=response("alice:wonderland", b""))
         long.send("AuthenticationStart", mechanism="x" * 4096)
-        self.assertIn("the only mechanism is CRAM-MD5", plain.receive(ERROR).content["error"])
+        self.assertIn("the only supported mechanism is CRAM-MD5", plain.receive(ERROR).content["error"])
         self.assertIn("out of order", early.receive(ERROR).content["error"])
         self.logged("more than 4096 bytes")
 

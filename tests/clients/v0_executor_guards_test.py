@@ -160,7 +160,7 @@ class Guards(AgentTest):
         other = started(self, Executor("1.11", executor.variables))
         other.register()
         self.assertEqual(other.receive().name, "ShutdownExecutor")
-        self.assert_logged("has registered already")
+        self.assert_logged("has already registered")
 
     def test_another_pid_cannot_speak_for_it(self) -> None:
         executor = self.working()

@@ -175,9 +175,9 @@ class Forms(SafetyCase):
     def test_a_pid_must_be_well_formed(self) -> None:
         self.start()
         for words, pids in {"ID@IP:PORT": ["a", "a@127.0.0.1"],
-                            "the id": [f"{name}@127.0.0.1:9" for name in ("", "..", "a/b", "a b", "a?", "%2f", "ä", "a" * 256)],
-                            "the host": ["a@:9", "a@127.1:9", "a@[::1]:9"],
-                            "the port": [f"a@127.0.0.1:{port}" for port in ("", "0", "65536", "-1", "9x")]}.items():
+                            "invalid id": [f"{name}@127.0.0.1:9" for name in ("", "..", "a/b", "a b", "a?", "%2f", "ä", "a" * 256)],
+                            "invalid host": ["a@:9", "a@127.1:9", "a@[::1]:9"],
+                            "invalid port": [f"a@127.0.0.1:{port}" for port in ("", "0", "65536", "-1", "9x")]}.items():
             for pid in pids:
                 self.assert_refused(self.ask(posted(pid)), 400, words)
         self.assertEqual(self.ask(posted("a" * 255 + "@127.0.0.1:65535"))[0], 202)
@@ -400,7 +400,7 @@ class Networks(SafetyCase):
         self.open("--v0-networks=0.0.0.0/0", "--advertise-ip=192.0.2.99", "--advertise-port=99")
         self.assertEqual(self.claim(f"{self.OTHER}:9")[0], 202)
         for words, addresses in {"but connects from": ["127.0.0.1:9", f"{self.LINK_LOCAL}:9"],
-                                 "of one host": ["0.0.0.0:9", "233.252.0.1:9", "255.255.255.255:9"],
+                                 "a single host": ["0.0.0.0:9", "233.252.0.1:9", "255.255.255.255:9"],
                                  "this daemon": [f"{self.OTHER}:{self.master.port}", "192.0.2.99:99"]}.items():
             for address in addresses:
                 self.assert_refused(self.claim(address), 400, words)

@@ -28,7 +28,7 @@ class Anywhere(VolumeCase):
         for path in ("../up", ".", "/", "stdout"):
             self.assertRegex(self.result("true", used_as(one, path)), "TASK_FAILED: .*persistent volume 'one' .*container_path")
         self.assertIn("overlaps the container_path of 'one'", self.result("true", one, used_as(two, "data/in")))
-        self.assertIn("without ..", self.result("true", one, volumes=(bind("data/../two", "/srv"),)))
+        self.assertIn("without '..'", self.result("true", one, volumes=(bind("data/../two", "/srv"),)))
         self.folder(one).rmdir()
         self.assertRegex(self.result("true", one), "TASK_FAILED: .*'one'.*folder")
         self.assertFalse(self.folder(one).exists())
@@ -111,7 +111,7 @@ class Executors(VolumeCase):
         name = self.launch("cat data/f # stay", late, executor=executor)
         self.assertEqual(self.framework.running(name)["message"], "2\n")
         self.assertRegex(self.result("touch reached", first, executor=executor), "TASK_FAILED: .*has 'late' there")
-        self.assertIn("a name without /", self.result("touch reached", used_as(first, "/srv"), executor=executor))
+        self.assertIn("a name without '/'", self.result("touch reached", used_as(first, "/srv"), executor=executor))
         self.result(f"ln -s {self.host}/mount link", executor=executor)
         self.assertIn("already has files at this path", self.result("touch reached", used_as(first, "link"), executor=executor))
         self.end(name)
@@ -154,7 +154,7 @@ class Mounted(Anywhere, Executors):
                 self.agent.stop()
                 self.restart()
                 self.forget_old_offers()
-            self.assertRegex(later("ended"), "TASK_FAILED: .*volume 'late' .*its task has ended")
+            self.assertRegex(later("ended"), "TASK_FAILED: .*volume 'late' .*the task that it belonged to has ended")
             for source in ("up/data", "./up/data/in", "up"):
                 self.assertRegex(later(source), f"TASK_FAILED: .*volume 'own' .*belongs to task '{first}'")
             self.assertRegex(later("a", used_as(late, "plain")), f"TASK_FAILED: .*volume 'late' .*task '{first}' refers to it")

@@ -115,7 +115,7 @@ class Calls(MockTest):
                 ("down.spec", f"unix://{self.folder}/none", "Plugin.Activate: No such file"),
                 ("bare.spec", plain, "bare.spec: expected the address"),
                 ("long.spec", " " * 70_000, "long.spec: expected a file of at most"),
-                ("list.json", "[]", "list.json: expected an object with Addr")):
+                ("list.json", "[]", "list.json: expected a JSON object with the field Addr")):
             (self.folder / file).write_text(text)
             volume = named("db", driver=Path(file).stem)
             if why:

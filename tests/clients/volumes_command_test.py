@@ -40,7 +40,7 @@ class Volumes(CommandTest):
         return self.ok("execute", "--master", self.masters, "--role", "shop", "--persistent-volume", volume, "--command", command)
 
     def test_a_volume_keeps_its_data_until_it_is_destroyed(self) -> None:
-        self.assertEqual(self.create("db", "64MB"), "Created the volume db of the role shop on large with 64MB\n")
+        self.assertEqual(self.create("db", "64MB"), "Created the volume db of role shop on large with 64MB\n")
         self.run_with("db:data", "head -c 3000000 /dev/urandom > data/rows")
         folder = f"{self.large.folder.name}/volumes/roles/shop/db"
         wait_until(lambda: self.rows("volumes") == [["db", "shop", "large", "unused", "no", "64MB", "2.9MB", folder]])
@@ -79,7 +79,7 @@ class Volumes(CommandTest):
                          "--command", f"echo {name} >> files/log; echo written; sleep 600").until("written")
         self.assertEqual(self.run_with("files:files", "cat files/log"), "first\nsecond\n")
         self.assertEqual(self.volumes("state", "shared"), [["in-use", True]])
-        self.fails("a task uses the volume files", "volumes", "destroy", "files", "--yes")
+        self.fails("a task is using the volume files", "volumes", "destroy", "files", "--yes")
 
     def test_nothing_is_destroyed_by_a_slip(self) -> None:
         self.create("db", "10MB")
@@ -101,10 +101,11 @@ class Volumes(CommandTest):
 
     def test_bad_input_changes_nothing(self) -> None:
         for error, name, size in (("whole number of MB", "db", "10"), ("whole number of MB", "db", "513TB"),
-                                  ("not a file name", "..", "1MB"), ("the most is 1GB on large", "db", "512TB"), ("colon", "a:b", "1MB")):
+                                  ("not a file name", "..", "1MB"), ("the most available is 1GB on large", "db", "512TB"),
+                                  ("colon", "a:b", "1MB")):
             self.fails(error, "volumes", "create", name, "--role", "shop", "--size", size)
         self.fails("missing role", "volumes", "create", "db", "--size", "1MB")
-        self.fails("unknown volume 'db' of the role shop",
+        self.fails("unknown volume 'db' of role shop",
                    "execute", "--role", "shop", "--persistent-volume", "db:data", "--command", "true")
         self.fails("needs --role", "execute", "--persistent-volume", "db:data", "--command", "true")
         self.assertEqual(self.rows("reservations"), [])
@@ -125,7 +126,7 @@ class Volumes(CommandTest):
         wait_until(lambda: self.small.page("/state")["registered"])
         self.fails("on small, but is missing: .*--resources", "volumes", "create", "db", "--role", "shop", "--size", "50MB")
         Path(self.small.folder.name, "volumes/roles/shop/old/rows").mkdir(parents=True)
-        self.fails("small has data of a volume old", "volumes", "create", "old", "--role", "shop", "--size", "50MB")
+        self.fails("small has data for a volume old", "volumes", "create", "old", "--role", "shop", "--size", "50MB")
         self.create("old", "50MB", "--agent", "large")
 
     def test_a_task_in_json_chooses_its_own_path(self) -> None:

@@ -21,7 +21,7 @@ class Loopback(unittest.TestCase):
         with outside.entered():
             answer = client.send("GET", path)
         self.assertEqual(answer.status, 403)
-        self.assertIn(b"only for clients on its machine", answer.body)
+        self.assertIn(b"only clients on its own machine", answer.body)
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ class Preemption(browser.BrowserCase):
         cluster.quota("urgent", 3, lend=True, priority_max=10)
         batch, urgent = cluster.fill(priority=7), cluster.urgent()
         self.open(cluster.master, "roles")
-        for part in ("3 lent", "3 borrowed", "highest priority 10", "without a demand: reports."):
+        for part in ("3 lent", "3 borrowed", "highest priority 10", "without declaring a demand: reports."):
             self.shows("main", part)
         self.screenshot("loans")
         ask(urgent)
@@ -21,7 +21,7 @@ class Preemption(browser.BrowserCase):
         self.shows("main", "where 1 task ('job') must end")
         self.screenshot("victims")
         self.go(f"tasks/{batch.info['id']['value']}/job")
-        self.shows("main dl", "0, the highest of its role (asked for 7)")
+        self.shows("main dl", "0, the maximum for its role (requested 7)")
         self.go("tasks")
         cluster.let_job_end()
         ended = [["preempted", "Preempted to return a loan to the role 'urgent' (reason: container preempted; source: agent)"]]

@@ -240,7 +240,7 @@ class Reports(BrowserCase):
         scenario.write_text(SERIAL + "losses: [{what: <b>ports are unknown, tasks: 3, errs: optimistic}]\n")
         for number, (sentence, *command) in enumerate([
                 ("3 tasks waited 10", "run"), ("Tasks wait ", "run", "--set=policy.compare_with=[random]"),
-                ('"agents in only = 3" has the lowest mean wait of tasks', "sweep", "--vary=cluster.only.count=1,3", "--seeds=1..2"),
+                ('"agents in only = 3" has the lowest mean task wait time', "sweep", "--vary=cluster.only.count=1,3", "--seeds=1..2"),
                 (" fit", "plan", "fit", "--task=cpus:1;mem:1", "--seeds=1")]):
             meseta(*command, scenario, "--out", self.folder / f"kind-{number}")
             self.show(self.folder / f"kind-{number}/report.html")
@@ -258,7 +258,7 @@ class Reports(BrowserCase):
         self.show(self.folder / "marked/report.html")
         self.look_at("chart-1")
         self.assertEqual(self.script("return document.querySelector('#chart-1 .miss').getAttribute('d')").count("M"), 2)
-        self.assertIn("Goal: the maximum wait of tasks is below 5s.", self.text("#assumptions"))
+        self.assertIn("Goal: the maximum task wait time is below 5s.", self.text("#assumptions"))
 
     def test_a_log_of_jobs_is_shown_as_jobs(self) -> None:
         self.run_and_show(two_jobs(self.folder))
@@ -274,7 +274,7 @@ class Reports(BrowserCase):
 
     def test_a_job_that_can_never_run_is_named_and_not_drawn(self) -> None:
         self.run_and_show(two_jobs(self.folder), "--set=cluster.node.count=1")
-        self.assertIn("leave out 1 job for which the cluster is too small", self.text("#assumptions"))
+        self.assertIn("exclude 1 job for which the cluster is too small", self.text("#assumptions"))
         self.assertLess(amount(self.legend("job-waits")["Longest"])[0], 2)
 
     def test_recorded_waits_and_the_critical_path_are_in_the_summary(self) -> None:

@@ -53,7 +53,7 @@ class Why(WhyCase):
         self.says("role=eng", "refused", NO_OFFERS + r"it has declined the free resources of the only agent, "
                                                      r"and its filter lasts for another 3\d{3} s")
         framework.call("SUPPRESS")
-        self.says("framework_id=f", "suppressed", NO_OFFERS + "it has suppressed them and has not called REVIVE since")
+        self.says("framework_id=f", "suppressed", NO_OFFERS + "it has suppressed offers and has not called REVIVE since")
         self.says("framework_id=f&role=ads", "not_subscribed", ".* it is not subscribed to that role")
         framework.disconnect()
         self.says("framework_id=f", "not_connected", NO_OFFERS + "it is not connected to the master")
@@ -70,12 +70,12 @@ class Why(WhyCase):
         everything = {"cpus": {"value": 1}, "mem": {"value": 32}}
         self.api.change("UPDATE_QUOTA", quota_configs=[{"role": "ads", "guarantees": everything}])
         subscribed(self, self.cluster, role="eng")
-        self.says("role=eng", "held_for_quota", NO_OFFERS + "the quota guarantees of other roles need what is free on the only agent")
+        self.says("role=eng", "held_for_quota", NO_OFFERS + "the quota guarantees of other roles need the free resources on the only agent")
         self.api.change("UPDATE_QUOTA", quota_configs=[
             quota("ads"), {"role": "eng", "limits": {name: {"value": 0} for name in everything}}])
         self.says("role=eng", "quota_limit", NO_OFFERS + "the quota limit cpus:0 of role 'eng' leaves too little for an offer")
         self.api.change("RESERVE_RESOURCES", 202, agent_id=self.agent, resources=[reserved("cpus", 1, "ads"), reserved("mem", 32, "ads")])
-        self.says("role=eng", "reserved", NO_OFFERS + "other roles have reserved what is free on the only agent")
+        self.says("role=eng", "reserved", NO_OFFERS + "other roles have reserved the free resources on the only agent")
         self.api.send("PUT", "/whitelist", [])
         self.says("role=eng", "not_whitelisted", NO_OFFERS + "the whitelist excludes the only agent")
         self.api.change("DEACTIVATE_AGENT", agent_id=self.agent)
@@ -87,7 +87,7 @@ class Why(WhyCase):
 
     def test_tasks(self) -> None:
         framework = with_task(self, self.cluster, role="eng/web", id={"value": "f"})
-        self.says("task_id=web", "running", "Task 'web' has its resources on agent 'localhost' and is running")
+        self.says("task_id=web", "running", "Task 'web' is assigned to agent 'localhost' and is running")
         self.says("role=eng", "nothing_free", ".* 'eng/web' .* tasks and unanswered offers hold all resources of the only agent")
         self.says("task_id=next&framework_id=f", "nothing_free", "Task 'next' is not known to the master, and framework .*")
         framework.call("TEARDOWN")
@@ -130,12 +130,12 @@ class OtherClusters(WhyCase):
     def test_an_agent_with_gpus(self) -> None:
         self.start(resources=SMALL + ";gpus:1")
         subscribed(self, self.cluster, role="eng")
-        self.says("role=eng", "gpu_agent", NO_OFFERS + "it lacks the capability GPU_RESOURCES, which it needs for the only agent")
+        self.says("role=eng", "gpu_agent", NO_OFFERS + "it lacks the GPU_RESOURCES capability, which is required to use the only agent")
 
     def test_an_agent_in_another_region(self) -> None:
         self.start_apart("--domain", "eu/a", of_agent=("--domain", "us/a"))
         subscribed(self, self.cluster, role="eng")
-        self.says("role=eng", "remote_region", NO_OFFERS + "it lacks the capability REGION_AWARE, which it needs for the only agent")
+        self.says("role=eng", "remote_region", NO_OFFERS + "it lacks the REGION_AWARE capability, which is required to use the only agent")
 
     def test_sizes_of_offers(self) -> None:
         self.start("--max-offer", "cpus:3", resources="cpus:4;mem:1024")
@@ -172,7 +172,7 @@ class OtherClusters(WhyCase):
         self.start(*STAGING, resources="cpus:1;mem:64")
         stage_tasks(subscribed(self, self.cluster), range(1))
         self.says("task_id=t0", "starting",
-                  "Task 't0' has its resources on agent 'localhost' and is waiting for its files, its container or .*")
+                  "Task 't0' is assigned to agent 'localhost' and is waiting for its files, its container or .*")
 
     def test_a_task_that_is_killed(self) -> None:
         self.start()
@@ -181,13 +181,13 @@ class OtherClusters(WhyCase):
         framework.state_of("t", "TASK_RUNNING")
         self.cluster.first_line("t")
         framework.call("KILL", kill={"task_id": {"value": "t"}})
-        self.says("task_id=t", "killing", "Task 't' has its resources on agent 'localhost' and is being killed")
+        self.says("task_id=t", "killing", "Task 't' is assigned to agent 'localhost' and is being killed")
 
     def test_a_task_whose_agent_is_lost(self) -> None:
         agent = self.start_apart()
         with_task(self, self.cluster)
         agent.stop(signal.SIGKILL)
-        self.says("task_id=web", "agent_disconnected", "Task 'web' has its resources on agent 'localhost', which is disconnected")
+        self.says("task_id=web", "agent_disconnected", "Task 'web' is assigned to agent 'localhost', which is disconnected")
         self.api.change("MARK_AGENT_GONE", agent_id=self.agent)
         self.says("task_id=web", "ended", "Task 'web' has ended in the state TASK_GONE_BY_OPERATOR because an operator marked its agent "
                                           r"as gone \(REASON_AGENT_REMOVED_BY_OPERATOR, SOURCE_MASTER\)")

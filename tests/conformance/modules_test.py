@@ -113,12 +113,12 @@ class Refusals(TaskCase):
     @mesos(*suite("DifferentApiVersion"))
     def test_the_api_version_must_be_equal(self) -> None:
         for module, version in (("with_older_api", "0"), ("with_newer_api", "99"), ("with_invalid_api", "latest")):
-            self.assert_refused(f"it has the API version '{version}'", library(SAMPLES, module))
+            self.assert_refused(f"it uses API version '{version}'", library(SAMPLES, module))
 
     @mesos(*suite("NewerModuleLibrary", "OlderModuleLibrary"))
     def test_a_module_is_neither_newer_than_the_daemon_nor_older_than_its_kind(self) -> None:
         self.assert_refused("newer than this program", library(SAMPLES, "from_the_future"))
-        self.assert_refused("its kind needs 0.1.0 or later", library(SAMPLES, "from_the_past"))
+        self.assert_refused("this kind of module requires 0.1.0 or later", library(SAMPLES, "from_the_past"))
 
 
 if __name__ == "__main__":

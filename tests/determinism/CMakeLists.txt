@@ -42,5 +42,5 @@ if(TARGET cli)
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(check.tells_of_seeds_that_die_together PROPERTIES
     TIMEOUT 60 PASS_REGULAR_EXPRESSION
-    "swarm-tiny: 100 seeds,.*: only with all seeds 1[0-9]+[.][.]1[0-9]+ in one process: the process crashed")
+    "swarm-tiny: 100 seeds,.*: fails only if seeds 1[0-9]+[.][.]1[0-9]+ all run in one process: the process crashed")
 endif()

@@ -87,7 +87,7 @@ TEST(TestRun, APolicyThatStartsNoTaskDoesNotPass) {
   for (const Mistake mistake : {Mistake::LaunchesNothing, Mistake::LaunchesInvalidTasks}) {
     const Outcome outcome = run_keeper({}, mistake);
     EXPECT_THAT(outcome, Not(Passes()));
-    EXPECT_THAT(outcome.untested, ElementsAre("no task of the policy has started"));
+    EXPECT_THAT(outcome.untested, ElementsAre("none of the policy's tasks started"));
   }
 }
 
@@ -99,7 +99,7 @@ TEST(TestRun, APolicyCanLaunchAfterFaultsThatLastedAllTheTime) {
 TEST(TestRun, AGoalThatIsNotJudgedDoesNotPass) {
   const Outcome outcome = run_keeper({.goals = {"tasks.lost == 0"}}, Mistake::None);
   EXPECT_THAT(outcome, AllOf(Not(Passes()), Not(Misses("tasks.lost == 0"))));
-  EXPECT_THAT(outcome.untested, ElementsAre(HasSubstr("'tasks.lost == 0' is not judged")));
+  EXPECT_THAT(outcome.untested, ElementsAre(HasSubstr("'tasks.lost == 0' was not evaluated")));
 }
 
 TEST(TestRun, AGoalMustGoOnHoldingAfterTheRecovery) {

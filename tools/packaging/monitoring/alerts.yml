@@ -70,7 +70,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The private network of {{ $labels.instance }} uses wireguard-go, which is slow"
-          description: "Use a kernel with WireGuard, or in a trusted network --private-network-tunnel vxlan."
+          description: "Use a kernel with WireGuard, or, on a trusted network, use --private-network-tunnel vxlan."
 
       - alert: MesetaNamespaceProblem
         expr: meseta_master_namespaces_with_problems > 0
