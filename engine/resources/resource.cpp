@@ -40,7 +40,7 @@ Result<void> validate_value(const Resource& resource) {
   if (foreign) return refuse(name + " has values of different kinds; expected one kind");
   if (resource.cards.empty()) return {};
   if (!resource.name.is(KnownName::Gpus)) {
-    return refuse(name + " has GPU cards; only the resource gpus can have cards");
+    return refuse(name + " has GPU cards; expected them only for gpus");
   }
   TRY(resource.cards.validate());
   if (resource.cards.total() == resource.scalar) return {};
@@ -52,7 +52,7 @@ Result<void> validate_volume(const Resource& resource) {
   const std::string name(resource.name.view());
   if (resource.disk) {
     if (!resource.name.is(KnownName::Disk)) {
-      return refuse(name + " has disk info; only the resource disk can have disk info");
+      return refuse(name + " has disk info; expected it only for disk");
     }
     TRY(validate_disk(*resource.disk));
   }
@@ -63,10 +63,10 @@ Result<void> validate_volume(const Resource& resource) {
     return refuse("persistent volume is revocable; expected non-revocable disk");
   }
   if (resource.shared && !resource.persistent_volume()) {
-    return refuse(name + " is shared; only persistent volumes can be shared");
+    return refuse(name + " is shared; expected that only for persistent volumes");
   }
   if (resource.uses != 1 && !resource.shared) {
-    return refuse(name + " has several uses; only shared resources can be used more than once");
+    return refuse(name + " has several uses; expected that only for shared resources");
   }
   if (resource.uses == 0) return refuse(name + " has 0 uses; expected at least 1");
   return {};

@@ -53,7 +53,7 @@ TEST(Resource, CardsSumToItsGpus) {
   EXPECT_EQ(refusal(validate(gpus)), "gpus is 3 but its cards sum to 2; expected equal amounts");
   Resource odd = cpus();
   odd.cards = Cards::whole(4);
-  EXPECT_EQ(refusal(validate(odd)), "cpus has GPU cards; only the resource gpus can have cards");
+  EXPECT_EQ(refusal(validate(odd)), "cpus has GPU cards; expected them only for gpus");
 }
 
 TEST(Resource, GpusAreWholeForMesos) {
@@ -118,14 +118,14 @@ TEST(Resource, APersistentVolumeIsAReservedDisk) {
   EXPECT_EQ(refusal(validate(lent)), "persistent volume is revocable; expected non-revocable disk");
   Resource mem = volume("v", "eng");
   mem.name = KnownName::Mem;
-  EXPECT_EQ(refusal(validate(mem)), "mem has disk info; only the resource disk can have disk info");
+  EXPECT_EQ(refusal(validate(mem)), "mem has disk info; expected it only for disk");
   Resource shared = cpus();
   shared.shared = true;
-  EXPECT_EQ(refusal(validate(shared)), "cpus is shared; only persistent volumes can be shared");
+  EXPECT_EQ(refusal(validate(shared)), "cpus is shared; expected that only for persistent volumes");
   Resource twice = volume("v", "eng");
   twice.uses = 2;
   EXPECT_EQ(refusal(validate(twice)),
-            "disk has several uses; only shared resources can be used more than once");
+            "disk has several uses; expected that only for shared resources");
   Resource unused = shared_volume("v", "eng");
   unused.uses = 0;
   EXPECT_EQ(refusal(validate(unused)), "disk has 0 uses; expected at least 1");
