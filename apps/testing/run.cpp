@@ -201,8 +201,9 @@ class TestRun {
     if (!story_.any_task_started()) {
       outcome.untested.emplace_back("none of the policy's tasks started");
     }
-    // After a deliberate teardown, removals are expected. A fault can restart the framework
-    // afterwards, and the master then refuses it.
+    // If the policy has called TEARDOWN itself, the framework's removal is expected and is not
+    // reported. A fault can restart the framework after the teardown. The master then refuses the
+    // framework's subscription, which is not reported either.
     if (story_.has_torn_down()) return outcome;
     for (const Census::Removal& removal : census.removals()) {
       outcome.untested.push_back("the master removed the framework: " + removal.reason.str());

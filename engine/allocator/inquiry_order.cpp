@@ -77,8 +77,10 @@ void Allocator::Inquiry::prepare_order() {
   order.refresh();
 }
 
-// Inverts the blocked flag of each client in `changed_`. This must go through SharedVolumes,
-// because a role counts a shared volume only once for all clients that hold it.
+// Inverts the blocked flag of each client in `changed_`. In the fair order, the resources of a
+// blocked client do not count toward the share of its role. The change must go through
+// SharedVolumes, because a role counts a shared volume once as long as any unblocked client holds
+// it.
 void Allocator::Inquiry::toggle_blocked() {
   for (const ClientSlot client : changed_) {
     state_.volumes.set_blocked(client, !state_.order->blocked(client));

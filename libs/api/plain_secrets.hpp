@@ -30,8 +30,9 @@ void mark_sensitive_parts(const services::SensitiveParts& parts, mesos::v1::Task
 // Returns true if the task is labeled to say that its command and its health check's command may
 // contain a secret.
 [[nodiscard]] bool has_secret_commands(const mesos::v1::TaskInfo& task);
-// Returns true if the task is labeled as having secret commands, and its health check is a command
-// other than the image check.
+// Returns true if the command of the task's health check may contain a secret. That is the case if
+// has_secret_commands() is true and the health check has a command, unless that command only tells
+// the agent to run the image's HEALTHCHECK (see image_check.hpp).
 [[nodiscard]] bool has_secret_health_command(const mesos::v1::TaskInfo& task);
 // Clears the program and the arguments of `command`. Returns true if there was anything to clear.
 bool erase_command_line(mesos::v1::CommandInfo& command);

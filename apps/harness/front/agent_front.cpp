@@ -65,8 +65,8 @@ HttpResponse AgentFront::page(std::string_view path, std::uint32_t agent) const 
   const auto format = metric_format_of(path);
   if (!format) {
     return refused(404,
-                   "The cluster is simulated: its agents have only /state, /metrics, /version and "
-                   "/health");
+                   "The cluster is simulated: its agents have only /state, /metrics, /version, "
+                   "/health, /healthz and /readyz");
   }
   const NodeId node = options_.world.agent_node(agent);
   MetricWriter out(*format);

@@ -67,7 +67,8 @@ struct DrainSample {
 };
 
 // Drains the agents for which `removed` is true, and places their tasks with the best packing that
-// can be found. `full_before` and `full_after` of the result are filled only if `pictured` is true.
+// can be found. If `pictured` is true, the result also holds each agent's utilization before and
+// after the drain (`full_before` and `full_after`), for the picture of the agents.
 [[nodiscard]] DrainSample sample_drain(const ClusterState& state, const std::vector<bool>& removed,
                                        bool pictured);
 

@@ -125,8 +125,8 @@ std::string placement_certainty(bool placed, bool sure, bool lacks_room) {
     return " This is the best placement found. A different placement may leave more or fewer tasks "
            "without a place.";
   if (sure && lacks_room)
-    return " No known rule can leave a task without a place, but a rule that the import left out "
-           "might.";
+    return " No known rule can leave a task without a place, but something that the import left "
+           "out might.";
   return sure ? " Each task has a place whatever the scheduler chooses. It may choose different "
                 "agents from those shown."
               : " A placement exists, but a scheduler that chooses other agents or another order "

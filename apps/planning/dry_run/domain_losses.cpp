@@ -110,8 +110,9 @@ std::map<std::string, std::string> lose_and_recover(ClusterCopy& copy,
     const std::uint32_t bound = service.has_slots() ? stakes[service.name].instances : 0;
     wanted[service.name] = healthy - std::min(healthy, bound);
   }
-  // A service has recovered only if no instance is still stale. An instance that must restart to
-  // get new addresses may find no free capacity for the restart.
+  // A service has recovered if it has the wanted number of healthy instances, and no live instance
+  // is stale. A stale instance has outdated addresses of other services. It must restart to get the
+  // new addresses, and there may be no free capacity for that restart.
   const auto is_whole = [&](const auto& one) {
     const services::Service& service = *copy.state().find(one.first);
     return healthy_instances(service) >= one.second &&

@@ -35,7 +35,7 @@ class UnfitTally {
     if (violation) {
       count(*violation, agent);
     } else if (!cluster_.state().suits(wanted_, agent)) {
-      add("no-agent", "wrong GPU model, or not offered to the task's framework");
+      add("no-agent", "wrong GPU model, or not offered to the framework of the task");
     } else if (const auto taken = cluster_.resources_for(shape_, agent)) {
       const std::string_view quota = cluster_.exceeded_limit(shape_, *taken);
       if (!quota.empty()) add(quota, limit_in_words(std::string(quota)));

@@ -151,7 +151,7 @@ std::vector<FigurePage::Headline> policy_headlines(Runs runs, Runs good) {
        "one run each, with seed " + std::to_string(runs.front().summary.seed)}};
   const auto waits = [](const ComparedRun& run) { return run.summary.waiting.count > 0; };
   if (!good.empty() && std::all_of(good.begin(), good.end(), waits)) {
-    const std::string among = good.size() < runs.size() ? " that meets the goals" : "";
+    const std::string among = good.size() < runs.size() ? " with the goals met" : "";
     headlines.push_back(
         lowest_headline(good, "Lowest mean wait" + among, [](Of run) { return run.waiting.mean; }));
     headlines.push_back(lowest_headline(good, "Lowest 99th percentile wait" + among,

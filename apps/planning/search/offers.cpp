@@ -306,8 +306,9 @@ bool Offers::divide_exceeded_limit(const Mix& placed, MixRange& range) const {
   for (std::uint32_t of_class = 0; of_class < totals.size(); ++of_class) {
     const std::uint32_t most = std::max(choice_by_class.range.most[of_class], placed[of_class]);
     if (totals[of_class] <= most) continue;
-    // Remove one agent at a time from the class's copy that has the most agents, until the class is
-    // within its limit.
+    // A class that can grow has one copy for each site (see offers.hpp), and the class's limit
+    // applies to the class and its copies together. Take one agent at a time from the copy that has
+    // the most agents, until the total is within that limit.
     std::multimap<std::uint32_t, std::size_t, std::greater<>> by_count;
     for (std::size_t i = totals.size(); i < placed.size(); ++i) {
       if (origin[i] == of_class) by_count.emplace(placed[i], i);

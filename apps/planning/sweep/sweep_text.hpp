@@ -23,8 +23,9 @@ std::vector<LossSummary> sweep_losses(const SweepPlan& plan);
 
 // Returns sentences that explain what the sweep's numbers mean and what they assume.
 std::vector<std::string> sweep_assumptions(const SweepPlan& plan);
-// Returns sweep_assumptions() for the sweep's plan, but corrected to claim no statistical
-// confidence where the seeds gave nearly the same results.
+// Returns the sentences of sweep_assumptions(plan), with the first sentence adjusted to the
+// results. A cell has no confidence interval if its seeds replay the same jobs and give nearly the
+// same results. The first sentence says so if some or all cells have no interval.
 std::vector<std::string> sweep_assumptions(const SweepFindings& findings);
 // Returns the sweep's recommendation, followed by any warnings about the error of the trace replay
 // and about import losses.

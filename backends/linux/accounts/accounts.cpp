@@ -244,7 +244,7 @@ ErrorOr<Invitation*> Accounts::find_invitation(const Redemption& asked, bool for
                          (for_machine ? "machine token`" : "account token NAME`"));
   };
   if (found == invitations.end()) return denied("is unknown, or was revoked");
-  if (is_machine(found->role) != for_machine) return denied("is the wrong kind of token");
+  if (is_machine(found->role) != for_machine) return denied("is of the wrong kind");
   if (!for_machine && login_of(found->account, asked.secret) != nullptr) return &*found;
   if (found->expires_at <= asked.now)
     return denied("expired at " + utc_text(found->expires_at * 1'000'000'000));

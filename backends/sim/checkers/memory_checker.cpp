@@ -26,7 +26,9 @@ void MemoryChecker::on_message(const Body& body, Tasks& tasks) {
     const bool all = body.is<ShutdownAgent>();
     std::erase_if(tasks.live, [&](const auto& task) {
       if (!all && task.first.framework != body.as<ShutdownFramework>().framework) return false;
-      // A task that has already ended is forgotten at once. Any other task may stay until it ends.
+      // After a shutdown, the agent must at once forget a task that has ended, but may keep any
+      // other task until it ends. `task.second` is the uuid of the task's terminal update, so it is
+      // invalid if the task has not ended. `muted` holds each unended task until its TaskEnded.
       if (!task.second.valid()) tasks.muted.insert(task.first);
       return true;
     });

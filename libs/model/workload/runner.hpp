@@ -211,7 +211,9 @@ class Runner final : public SchedulerPolicy, private Submissions {
   bool begun_ = false;
   bool refused_ = false;
   bool suppressed_ = false;
-  bool revive_ = false;  // True if a demand has got its first waiting task since the last settle().
+  // True if the queue of a demand was empty and has received a waiting task since the last
+  // settle(). With `suppress_when_idle` and no `requests_`, settle() then revives offers.
+  bool revive_ = false;
   Time armed_ = kTimeMax;
   Time next_poll_ = kTimeMax;
   // For each offer of the current message, the index of its Accept, or kNone.

@@ -38,8 +38,11 @@ class DemandShapes {
 
   // Adds to `need` a demand for `count` instances or new volumes that can go on any suitable agent.
   void add_unbound(Need& need, const TaskSpec& task, std::uint32_t count, Time now);
-  // Adds to `need` a demand for each empty slot that is tied to an agent. For a volume that is
-  // being created or deleted, it requests the offers of all agents instead.
+  // Adds to `need` a demand for each slot in `empty` that is tied to an agent, by its volume or by
+  // a binding to it. A slot gets no demand if its agent cannot take the task. The function
+  // requests the offers of all agents (Need::scan_needs) where it can make no demand: for a volume
+  // that is being deleted, for a volume that is being created and has no slot in `empty`, for an
+  // agent that no hostname identifies, and for the slots beyond kHostsMax demands.
   void add_slots(Need& need, std::span<const InstanceSlot> empty);
 
  private:

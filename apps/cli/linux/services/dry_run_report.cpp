@@ -30,7 +30,7 @@ void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunRepor
     to.fits = DryRunAnswer::Yes;
     word = dry_run.unchecked.empty() ? "yes" : "only if the following exist (not checked)";
   } else if (dry_run.finished && hides_victims && !dry_run.exceeds_team_limit) {
-    word = "unknown; it fits only if the master preempts tasks that you cannot see";
+    word = "unknown; it fits only if the master preempts more than you can see";
   } else if (dry_run.finished) {
     to.fits = DryRunAnswer::No;
     word = "no";

@@ -46,8 +46,9 @@ struct OtherNamespaces {
 };
 [[nodiscard]] OtherNamespaces other_namespaces(const NamespaceSearch& search);
 
-// Returns the error message for a command that must not guess its namespace. `names` are the
-// namespaces that the user could name.
+// Returns the error message for a command that removes or stops something and was given no
+// namespace. Such a command never chooses a namespace by itself. `masters` is the address of the
+// masters as the user sees it, and `names` are the namespaces that the message suggests.
 [[nodiscard]] std::string missing_name_text(const std::string& masters,
                                             const std::vector<std::string>& names);
 // Returns advice on how to select one of the namespaces `names`, such as `add --namespace blog or

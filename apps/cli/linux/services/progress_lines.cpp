@@ -13,8 +13,9 @@ constexpr std::size_t kOwnLinesMax = 10;
 constexpr std::size_t kPromptLinesMax = 8;
 constexpr Duration kLinePauseMax = seconds(30);
 
-// Returns a line of the form `NAME: ...` without the leading service name. If the name also appears
-// in a quoted command, it is replaced there by `NAME`.
+// Returns `line` without its service's name, so that lines that differ only in that name are equal.
+// For example, "web: see `meseta logs web`" becomes ": see `meseta logs NAME`", with the literal
+// word NAME. A line without ": " is returned unchanged.
 std::string without_its_name(const std::string& line) {
   const std::size_t colon = line.find(": ");
   if (colon == std::string::npos) return line;

@@ -85,10 +85,10 @@ Result<void> guard_data(const Flags& flags, SchedulerLink& link, const services:
   TRY(view);
   const auto index = flags.get("index");
   const bool deletes = change.kind == ChangeKind::DeleteData;
-  Loss loss{.action = (deletes ? "Delete " : "Abandon ") +
+  Loss loss{.action = (deletes ? "Permanently delete " : "Permanently abandon ") +
                       std::string(flags.has("old") ? "the old copies of " : "") +
                       (index ? "volume " + *index : "all volumes") + " of " + flags.argument() +
-                      " in " + link.description() + " for good",
+                      " in " + link.description(),
             .consequence = deletes ? "permanently deletes" : "abandons"};
   std::vector<HeldData> held;
   for (const services::ServiceStatus& service : view->services)

@@ -12,7 +12,7 @@ import {inTerms, useTermsOf} from './words.js';
 
 // Maps a table's title, or the title's first word, to its id.
 const TABLE_IDS = {
-  Jobs: 'jobs', Frameworks: 'frameworks', Services: 'services', Preemptions: 'preemptions', Recorded: 'recorded', Money: 'money',
+  Jobs: 'jobs', Frameworks: 'frameworks', Services: 'services', Preemptions: 'preemptions', Recorded: 'recorded', Cost: 'money',
   All: 'figures', Limits: 'limits', 'Waits by account': 'accounts', 'Waits by QOS': 'qos',
 };
 const IN_SUMMARY = ['recorded', 'accounts', 'qos', 'limits', 'money'];

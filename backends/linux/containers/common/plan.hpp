@@ -193,7 +193,9 @@ struct ContainerPlan {
     std::string request;  // The body of POST /containers/create.
     // The Docker configuration that holds registry logins, as JSON or as the path of a file.
     std::string config;
-    std::string record;  // The path of the file `docker`, which init_protocol.hpp describes.
+    // The path of the file in which meseta-docker records the host pid and the IP address of the
+    // running container. The file is named `docker`, and init_protocol.hpp gives its format.
+    std::string record;
     bool force_pull = false;
     friend bool operator==(const Docker&, const Docker&) = default;
   };

@@ -42,8 +42,9 @@ class ExecutorSecrets final : public SecretResolver {
   void recover(const TaskFolder& folder);
 
  private:
-  // History says what the executor has done so far. Its value is the first character of the file
-  // `role`, followed by a space and the role.
+  // History says whether the executor has accepted tasks of several roles, has received secrets, or
+  // has done neither. It may never do both. The file `role` in a task folder stores the character
+  // of this value, then a space, and then the executor's role.
   enum class History : char { Neither = '-', SeveralRoles = 'r', Secrets = 's' };
 
   // The following three functions must be called with the mutex held.

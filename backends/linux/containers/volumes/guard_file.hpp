@@ -17,8 +17,9 @@ namespace meseta {
                                                        const PersistentVolume& volume);
 [[nodiscard]] Result<void> write_guard(const std::string& work, const PersistentVolume& volume,
                                        const services::VolumeGuard& guard);
-// Sets up the guard of a volume that has just been created. If the volume has `adopted` existing
-// data, it keeps its guard file, or gets a guard that allows use if it has none.
+// Sets up the guard of a volume that has just been created. `adopted` is true if the volume took
+// over existing data. Such a volume keeps its guard file, and may be used if it has no such file.
+// For any other volume, a leftover guard file is deleted, so that VolumeGuard::of_new() applies.
 [[nodiscard]] Result<void> begin_guard(const std::string& work, const PersistentVolume& volume,
                                        bool adopted);
 // Fails unless a task may use `volume`: the volume must be ready (volume_store.hpp), and its guard

@@ -25,8 +25,9 @@ class WatchedRegistry final : public RecordSink {
       return registry_->append(records, epoch);
     });
   }
-  // Refuses all later writes, so the caller need not wait. A concurrent write either sees
-  // `abandoned_`, or already holds the leader lock.
+  // Refuses all later writes, and returns true to say that the caller need not wait for a write
+  // that is in progress. Such a write either sees `abandoned_` and fails, or keeps the leader lock
+  // held until it ends (see RegistryWriteMonitor::watch()).
   bool abandon() override {
     abandoned_ = true;
     static_cast<void>(registry_->abandon());

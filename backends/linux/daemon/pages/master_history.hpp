@@ -158,7 +158,8 @@ class MasterHistory final : public Observer {
   // The number of tasks that have ended since forget_unshown() last scanned `ended_tasks_`.
   std::size_t ends_unchecked_ = 0;
   Recent<CompletedFramework> completed_frameworks_;
-  // The master whose news are consumed. Null until follow_news() is called.
+  // The master from which this history takes MasterNews, the records of changes to agents,
+  // frameworks and tasks. The pointer is null until follow_news() is called.
   Master* source_ = nullptr;
   NewsReader news_reader_;
   std::weak_ptr<std::set<TaskId>> updated_;

@@ -14,9 +14,10 @@
 
 namespace meseta {
 
-// Returns the path of the registry file to use after `replaced` leaders were replaced while they
-// hung. If that file does not exist yet, it is created as a copy of the latest earlier registry
-// file, if there is one.
+// Returns the path of the registry file that the current leader must use. `replaced` is the number
+// of leaders that were replaced while they hung. Each replacement starts a new file, because the
+// hung leader could still write to the old file. If the new file does not exist yet, this function
+// creates it as a copy of the latest earlier registry file, if there is one.
 [[nodiscard]] Result<std::string> registry_file(const std::string& folder, std::uint32_t replaced);
 
 // Returns the existing file that registry_file() would use or copy, or nothing if there is no such

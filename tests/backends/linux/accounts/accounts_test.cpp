@@ -63,9 +63,9 @@ TEST_F(AccountsTest, ATokenExpires) {
 
 TEST_F(AccountsTest, ATokenIsOnlyForItsKind) {
   invite("agents", "ci");
-  EXPECT_THAT(why_not(join("a", 1, 5050)), HasSubstr("wrong kind of token"));
+  EXPECT_THAT(why_not(join("a", 1, 5050)), HasSubstr("is of the wrong kind"));
   invite("machine", "");
-  EXPECT_THAT(why_not(log_in("machine", 1)), HasSubstr("wrong kind of token"));
+  EXPECT_THAT(why_not(log_in("machine", 1)), HasSubstr("is of the wrong kind"));
 }
 
 TEST_F(AccountsTest, RevokingATokenEndsItsLoginsAndNoOthers) {

@@ -60,7 +60,9 @@ struct DockerOptions {
 // the container again.
 struct DockerFolders {
   std::string work;  // The agent's work folder.
-  std::string task;  // The path of the task's TaskFolder.
+  // The path of the TaskFolder, in which the agent records the task's container. It is not the
+  // task's sandbox.
+  std::string task;
 };
 // The Docker label whose value is the container's id, a space, and the path of its TaskFolder.
 inline constexpr const char* kFolderLabel = "meseta.folder";

@@ -146,8 +146,9 @@ Result<void> save_held_folders(const std::string& container, const std::string& 
     }
     unlink((notes + "/" + holder_of(folder)).c_str());
     TRY(engine.remove(holder_of(folder)));
-    // If the instance's container still exists, the engine refuses this request, and removes the
-    // volume with that container instead.
+    // If the instance's container still exists, Docker refuses to delete the volume. The volume is
+    // then deleted later, when that container is removed. A refusal is not an error here, because
+    // request() fails only if Docker does not answer.
     TRY(engine.request("DELETE", "/volumes/" + folder.volume));
   }
   return {};
