@@ -97,17 +97,27 @@ void add_command(const Command& command) {
 }
 
 std::string unknown_subcommand(const std::string& name) {
-  std::vector<std::string> names;
-  for (const Command& command : commands()) names.push_back(command.line->command);
   if (const std::string advice = foreign_word_advice(name, commands()); !advice.empty()) {
     return "unknown subcommand '" + name + "'; " + advice;
   }
-  const std::string_view near = closest(name, names);
+  if (name.starts_with('-')) {
+    return "the subcommand must come before the flag " + name.substr(0, name.find('=')) +
+           "; see `meseta help`";
+  }
+  // Within a group such as `plan`, only the second words are compared. Otherwise the common first
+  // word would make unrelated subcommands look similar.
   const std::size_t blank = name.find(' ');
-  const std::string group = blank == std::string::npos ? "" : " " + name.substr(0, blank);
+  const std::string prefix = blank == std::string::npos ? "" : name.substr(0, blank + 1);
+  std::vector<std::string> names;
+  for (const Command& command : commands()) {
+    if (command.line->command.starts_with(prefix))
+      names.push_back(command.line->command.substr(prefix.size()));
+  }
+  const std::string_view near = closest(name.substr(prefix.size()), names);
+  const std::string group = prefix.empty() ? "" : " " + name.substr(0, blank);
   return "unknown subcommand '" + name + "'; " +
          (near.empty() ? "see `meseta help" + group + "`"
-                       : "did you mean '" + std::string(near) + "'?");
+                       : "did you mean '" + prefix + std::string(near) + "'?");
 }
 
 int run_meseta(int argc, char** argv) {

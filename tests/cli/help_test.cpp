@@ -37,6 +37,15 @@ TEST(Help, SuggestsTheMostSimilarSubcommand) {
   const std::string expected = "meseta: unknown subcommand 'exectue'; did you mean 'execute'?\n";
   EXPECT_EQ(meseta("help exectue").err, expected);
   EXPECT_EQ(meseta("exectue").err, expected);
+  EXPECT_EQ(meseta("quota sett").err,
+            "meseta: unknown subcommand 'quota sett'; did you mean 'quota set'?\n");
+}
+
+TEST(Help, SuggestsNoSubcommandThatOnlySharesItsGroupOrLooksLikeAFlag) {
+  EXPECT_EQ(meseta("account zzz").err,
+            "meseta: unknown subcommand 'account zzz'; see `meseta help account`\n");
+  EXPECT_EQ(meseta("--master=127.0.0.1:1 ps").err,
+            "meseta: the subcommand must come before the flag --master; see `meseta help`\n");
 }
 
 }  // namespace

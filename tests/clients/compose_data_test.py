@@ -32,7 +32,7 @@ class ComposeData(ComposeCase):
         self.assertEqual(self.inside("backup", "cat /a/f /b/f"), "row\ninvoice")
         self.assertEqual(self.instances("app"), before)
         self.assertRegex(self.meseta("data", "list", "-n", "shop"), r"postgres +0 +used +20MB")
-        self.assertIn("which has rows", self.meseta("data", "delete", "postgres", "-n", "shop", "--yes", status=2))
+        self.assertIn("which contains rows", self.meseta("data", "delete", "postgres", "-n", "shop", "--yes", status=2))
 
     def test_an_image_that_is_an_unpacked_folder_has_no_check_to_wait_for(self) -> None:
         (self.folder / "images/plain").mkdir()

@@ -131,7 +131,7 @@ class Containers(unittest.TestCase):
         login = ("--credential", json.dumps(alice))
         self.assertIn("status 401", self.error("--agent", address))
         self.assertEqual(self.rows(f"slave(2)@{address}", *login), [])
-        self.assertIn("no page /slave(3)/containers", self.error("--agent", f"slave(3)@{address}", *login))
+        self.assertIn("no endpoint /slave(3)/containers", self.error("--agent", f"slave(3)@{address}", *login))
 
 
 if __name__ == "__main__":

@@ -192,7 +192,7 @@ class Hints(SimulationCase):
             finally:
                 run.kill()
             self.assertEqual(run.communicate()[0], b"")
-        settings = re.findall(r"hint: .* --set '?([^' ]+?)'?\. That", shown)
+        settings = re.findall(r"hint: .* --set '?([^' ]+?)'?\. This", shown)
         self.assertEqual(settings, ["frameworks.*.offers=on_demand", "detail=placement"])
         self.assertRegex(shown, r"\d+ %, [^:]+ left: .* of 1,000,000")
         done = attempt("sweep", path, "--seeds", "1", "--set", "duration=10s", *(f"--set={one}" for one in settings))

@@ -184,7 +184,7 @@ class Losses(AdmissionTest):
 
     def test_a_loss_counts_pods(self) -> None:
         self.cluster(node("b"), running(owner="Cluster"))
-        self.assertIn("here shop/p (1 pod)", self.meseta("plan", "drain", "cluster.yaml", "--agents", "a").stdout)
+        self.assertIn("affects shop/p (1 pod)", self.meseta("plan", "drain", "cluster.yaml", "--agents", "a").stdout)
 
 
 class Controllers(AdmissionTest):

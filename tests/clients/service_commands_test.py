@@ -283,6 +283,16 @@ class Choice(NamespaceCase):
         self.start("up", self.file(service()))
         self.until(lambda: re.search(r"\(folder\) +web", self.meseta("ps", "--master", self.masters, status=None)))
 
+    def test_the_error_page_of_a_web_server_is_not_printed_as_the_message(self) -> None:
+        class ErrorPage(http.server.BaseHTTPRequestHandler):
+            def do_GET(self) -> None:
+                self.send_error(404)
+
+        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), ErrorPage))
+        threading.Thread(target=server.serve_forever).start()
+        self.addCleanup(server.shutdown)
+        self.assertIn("an HTML page", self.meseta("agents", "--master", f"127.0.0.1:{server.server_port}", status=2))
+
     def test_a_master_and_a_name_find_the_only_namespace(self) -> None:
         self.local()
         del self.variables["MESETA_NAMESPACE"]

@@ -268,7 +268,7 @@ class Sources(SlurmTest):
     def test_bad_sources_are_refused(self):
         self.refused("scontrol show config", log([job()]), site().split("Priority")[0], ACCOUNTS)
         for error, table in (("line 3: Share is 'x'", ACCOUNTS + "a||root|x|||\n"), ("has 2 fields", ACCOUNTS + "a|\n"),
-                             ("circle", ACCOUNTS + "a||b|1|||\nb||a|1|||\n"), ("with -P", ACCOUNTS.replace("|", "   ")),
+                             ("cycle", ACCOUNTS + "a||b|1|||\nb||a|1|||\n"), ("with -P", ACCOUNTS.replace("|", "   ")),
                              ("GrpTRES is 'cpu=x'", ACCOUNTS + "a||root|1||cpu=x|\n"), ("NodeName is missing", "Name|TimeStart\nx|1\n")):
             self.refused(error, log([job()]), site(), table)
 

@@ -150,7 +150,8 @@ TEST(JoinedNetworks, UpWarnsOfAServiceThatItCutsOffAndOfAProjectThatItJoins) {
   EXPECT_THAT(network_warnings(stack, state), HasSubstr("worker: warning: it has no `networks`"));
   stack.services = {{.name = "wiki", .task = {.private_network = true}}};
   stack.project.name = "wiki";
-  EXPECT_THAT(network_warnings(stack, state), HasSubstr("its project shop shares the default"));
+  EXPECT_THAT(network_warnings(stack, state),
+              HasSubstr("its project shop shares the namespace's default"));
 }
 
 TEST(JoinedNetworks, InstancesKeepThemWhileTheirServiceLeavesThePrivateNetwork) {

@@ -212,7 +212,7 @@ TEST_F(HostPathsTest, AnAgentThatNeverAnswersIsUsedWithAWarningAndOneThatStopsIs
   answer(1, PathKind::Missing);
   EXPECT_EQ(judge(HostPaths::kAnswerTimeout).hostnames, Names{"n2"});
   EXPECT_TRUE(
-      app().notices.begin()->first.starts_with("warning: n2 cannot tell whether /a is there"));
+      app().notices.begin()->first.starts_with("warning: n2 cannot tell whether /a exists"));
   answer(2, PathKind::Folder);
   static_cast<void>(judge(minutes(1)));
   answer(1, PathKind::Missing);

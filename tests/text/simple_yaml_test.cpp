@@ -130,7 +130,7 @@ TEST(SimpleYaml, TheLibraryReadsALargeTextButDoesNotHoldIt) {
   EXPECT_TRUE(parse_yaml(lines, {}));
   const auto refused = parse_yaml(brackets + "]", {});
   ASSERT_FALSE(refused);
-  EXPECT_NE(refused.error().message.find("more than 4 MiB"), std::string::npos);
+  EXPECT_NE(refused.error().message.find("larger than 4 MiB"), std::string::npos);
 }
 
 TEST(SimpleYaml, TheDepthHasTheSameLimit) {

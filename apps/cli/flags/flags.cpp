@@ -145,8 +145,19 @@ Result<std::vector<std::string>> split_command(const CommandLine& line,
   return command;
 }
 
-std::string unexpected_argument(const CommandLine& line, const std::string& extra,
-                                std::size_t most) {
+std::string unexpected_argument(const CommandLine& line, std::span<const std::string> arguments,
+                                const std::string& extra, std::size_t most) {
+  // In `--set --wait 3s`, the parser takes `--wait` as the value of `--set`, which leaves `3s`
+  // over. The user's mistake is then the missing value.
+  const auto flag_in = [&](const std::string& word) {
+    return word.starts_with("--") ? line.find(word.substr(2)) : nullptr;
+  };
+  for (std::size_t i = 0; i + 2 < arguments.size(); ++i) {
+    const Flag* const flag = flag_in(arguments[i]);
+    const bool needs_value = flag != nullptr && !flag->value.empty() && flag->value != kBool;
+    if (needs_value && flag_in(arguments[i + 1]) != nullptr && arguments[i + 2] == extra)
+      return arguments[i] + ": missing value; expected " + arguments[i] + " " + flag->value;
+  }
   // A URL may contain a password, so the message shows only its scheme.
   const std::size_t url = extra.find("://");
   return "unexpected argument '" +
@@ -275,7 +286,7 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
     flags.command_.assign(positionals.begin() + static_cast<std::ptrdiff_t>(most),
                           positionals.end());
   } else if (positionals.size() > most && !many) {
-    return refuse(unexpected_argument(line, positionals[most], most));
+    return refuse(unexpected_argument(line, arguments, positionals[most], most));
   }
   if (positionals.size() < most && !line.argument_optional) {
     return refuse("missing " + line.argument + "; expected `meseta " + line.command + " " +
@@ -295,8 +306,9 @@ Result<Duration> duration_in(const Flags& flags, const std::string& name,
   const auto ns = parse_duration(text);
   if (ns && parse_duration(bounds.min) <= ns && ns <= parse_duration(bounds.max))
     return Duration{*ns};
-  return invalid_value(flags.placed("--" + name), text,
-                       "a duration from " + bounds.min + " to " + bounds.max);
+  return invalid_value(
+      flags.placed("--" + name), text,
+      "a duration from " + bounds.min + " to " + bounds.max + ", with a unit such as s or m");
 }
 
 }  // namespace meseta::cli

@@ -41,7 +41,7 @@ Result<planning::RenderedAnswer> ask_compact(const Flags& flags) {
 Command plan_compact_command() {
   static const CommandLine kLine = with_question_flags(
       {.command = "plan compact",
-       .summary = "Find how many agents, drawn at random, still hold the workload.",
+       .summary = "Find how many randomly chosen agents are enough for the workload.",
        .about =
            "Each seed removes agents in a random order, so the mix of machines stays the same. The "
            "answer is the 90th percentile. The exit status is 1 if no cluster is large enough.",

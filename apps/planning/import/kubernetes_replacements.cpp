@@ -181,8 +181,7 @@ class Replacer {
       const Amounts freed = quota.charge(group.shape);
       for (const auto& [key, amount] : quota.charge(next)) {
         const std::int64_t more = amount - amount_in(freed, key);
-        if (more > quota.remaining(key))
-          return "a quota refuses it: it exceeds " + public_name(key);
+        if (more > quota.remaining(key)) return "it exceeds the quota for " + public_name(key);
         if (more <= 0 || quota.limits_role(key)) continue;
         add_charges(grown_[name], {{key, more}}, std::ssize(group.members));
         growths_.push_back({&group.shape, name, key, quota.remaining(key)});

@@ -7,6 +7,8 @@ namespace meseta::planning {
 
 Result<Seeds> parse_seeds(const std::string& text, std::uint64_t count_max) {
   const std::size_t dots = text.find("..");
+  if (text.find_first_not_of("0123456789.") != std::string::npos)
+    return invalid_value("--seeds", text, "a seed such as 7, or a range such as 1..5");
   const auto first = parse_number("--seeds", text.substr(0, dots), 0, kSeedMax);
   TRY(first);
   auto last = first;

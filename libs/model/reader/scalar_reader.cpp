@@ -59,7 +59,8 @@ std::string number_description(const scenario::Rule& rule) {
 std::string text_description(scenario::Form form) {
   switch (form) {
     case scenario::NAME:
-      return "a name such as rack-1, of at most 63 ASCII letters, digits, '_', '.' and '-'";
+      return "a name such as rack-1, of at most 63 ASCII letters, digits, '_', '.' and '-', "
+             "beginning with a letter or digit";
     case scenario::ROLE:
       return "a role such as *, web or eng/search";
     case scenario::RESOURCES:

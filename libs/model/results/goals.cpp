@@ -244,13 +244,13 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
   }
   const auto measure = find(known, path.text.starts_with(kRoleMoney) ? "money.total" : path.text);
   if (!measure) {
-    const std::string what = of_framework ? "a framework has no path " : "there is no path ";
+    const std::string what = of_framework ? "a framework has no metric " : "unknown metric ";
     const std::string example = !of_framework && path.text.starts_with(kExternalGroup)
                                     ? "external.tasks.running"
                                     : "tasks.lost";
-    return problem(
-        path, what + quote_input(path.text) + "; " +
-                  suggestion_for(path.text, paths_of(known), "expected a path such as " + example));
+    return problem(path, what + quote_input(path.text) + "; " +
+                             suggestion_for(path.text, paths_of(known),
+                                            "expected a metric such as " + example));
   }
   if (goal->partial() && !supports_period(path.text)) {
     return problem(

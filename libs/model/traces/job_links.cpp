@@ -24,8 +24,9 @@ Result<void> link_by_names(std::span<TraceJob> jobs, std::span<const NamedLink> 
     }
     link_count += found->size();
     if (link_count > kJobLinksMax) {
-      return refuse(std::string(file) +
-                    ":1: too many jobs wait for each other; expected at most 20000000 pairs");
+      return refuse(
+          std::string(file) +
+          ":1: too many jobs wait for each other; expected at most 20000000 dependencies");
     }
     std::vector<std::uint32_t>& after = jobs[link.job].after;
     after.insert(after.end(), found->begin(), found->end());

@@ -195,6 +195,8 @@ TEST(Check, RefusesInvalidFlags) {
   };
   EXPECT_EQ(refusal("--seeds 5..4"),
             "meseta: --seeds: '5..4': expected A..B with A not greater than B\n");
+  EXPECT_EQ(refusal("--seeds 1-5"),
+            "meseta: --seeds: '1-5': expected a seed such as 7, or a range such as 1..5\n");
   EXPECT_EQ(refusal("--seeds 18446744073709551615"),
             "meseta: --seeds: '18446744073709551615': expected a whole number from 0 to "
             "18446744073709551614\n");

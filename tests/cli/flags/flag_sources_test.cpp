@@ -120,10 +120,10 @@ TEST(FlagSources, WhatProtectsTheClusterIsNotIgnored) {
   {
     const Variable rules("MESOS_FIREWALL_RULES", "{}");
     EXPECT_THAT(parse({}).error().message,
-                ::testing::StartsWith("MESOS_FIREWALL_RULES: rules for"));
+                ::testing::StartsWith("MESOS_FIREWALL_RULES: endpoint rules"));
   }
   EXPECT_THAT(parse({"--firewall_rules={}"}).error().message,
-              ::testing::StartsWith("--firewall_rules: rules for"));
+              ::testing::StartsWith("--firewall_rules: endpoint rules"));
   const Scratch scratch;
   EXPECT_THAT(error(scratch, "firewall_rules: {}"),
               ::testing::StartsWith(":1:1: firewall_rules: endpoint rules"));

@@ -72,6 +72,7 @@ TEST(Flags, ErrorsNameTheFlag) {
   EXPECT_EQ(error({}), "missing SCENARIO; expected `meseta run SCENARIO`");
   EXPECT_EQ(error({"x", "--seed", "1", "--seed", "2"}), "--seed is given more than once");
   EXPECT_EQ(error({"x", "--seed"}), "--seed: missing value; expected --seed N");
+  EXPECT_EQ(error({"x", "--seed", "--seed", "1"}), "--seed: missing value; expected --seed N");
   EXPECT_EQ(error({"x", "--dry-run=yes"}), "--dry-run takes no value");
   EXPECT_THAT(error({"x", "--dry"}), ::testing::HasSubstr("--dry"));  // Nothing is guessed.
 }

@@ -243,9 +243,9 @@ TEST(CallLimiterDeathTest, TimeThatRunsBackwardsIsABug) {
   Limited l(limits({limit("foo")}));
   const auto foo = l.enter("foo");
   (void)l.receive(foo, at_ms(100));
-  EXPECT_DEATH((void)l.receive(foo, at_ms(99)), "seen_ <= now");
-  EXPECT_DEATH((void)l.limiter.take(at_ms(99)), "seen_ <= now");
-  EXPECT_DEATH((void)l.limiter.set({}, at_ms(99)), "seen_ <= now");
+  EXPECT_DEATH((void)l.receive(foo, at_ms(99)), "last_now_ <= now");
+  EXPECT_DEATH((void)l.limiter.take(at_ms(99)), "last_now_ <= now");
+  EXPECT_DEATH((void)l.limiter.set({}, at_ms(99)), "last_now_ <= now");
 }
 
 TEST(CallLimiterDeathTest, WhoHasLeftDoesNotCall) {

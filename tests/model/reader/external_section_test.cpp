@@ -86,11 +86,14 @@ TEST(ExternalSection, AnInvalidFaultIsRefusedAtItsPlace) {
        "5:14: a fault of kind 'new_leader' takes no target"},
       {"{agents: b, kind: lose, at: 1s}", "5:14: no agents match 'b'"},
       {"{kind: lose, at: 1s}", "5:5: the fault has no target"},
-      {"{agents: its, kind: store_down, at: 1s}", "5:14: a fault of kind 'store_down' has no"},
-      {"{for: 1s, kind: reboot, agents: its, at: 1s}", "5:11: a fault of kind 'reboot' ends"},
+      {"{agents: its, kind: store_down, at: 1s}",
+       "5:14: a fault of kind 'store_down' does not take"},
+      {"{for: 1s, kind: reboot, agents: its, at: 1s}",
+       "5:11: a fault of kind 'reboot' has no duration"},
   };
   for (const auto& [fault, error] : cases) expect_error(with_item("faults", fault), error);
-  expect_error("faults: [{kind: lose_call, at: 1s}]", "3:17: a fault of kind 'lose_call' is for");
+  expect_error("faults: [{kind: lose_call, at: 1s}]",
+               "3:17: a fault of kind 'lose_call' applies only to");
   EXPECT_FALSE(
       parse(with_item("faults", "{kind: lose, agents: its, at: 1s}"), {"cluster.name=its"}));
 }

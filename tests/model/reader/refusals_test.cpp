@@ -155,7 +155,7 @@ TEST(Refusals, ADurationIsCalledAsInTheFile) {
 TEST(Refusals, TextsAreShownAsTheyAreWritten) {
   EXPECT_EQ(refusal("name: B\xc3\xbcro\n"),
             "dir/s.yaml:1:7: name is 'B\xc3\xbcro'; expected a name such as rack-1, of at most 63 "
-            "ASCII letters, digits, '_', '.' and '-'");
+            "ASCII letters, digits, '_', '.' and '-', beginning with a letter or digit");
 }
 
 TEST(Refusals, NothingInAListThatIsNotEmptyByDefault) {
@@ -165,9 +165,10 @@ TEST(Refusals, NothingInAListThatIsNotEmptyByDefault) {
 }
 
 TEST(Refusals, WhatIsMissing) {
-  EXPECT_EQ(refusal("seed: 1\n"),
-            "dir/s.yaml:1:1: the scenario has no key 'name'; expected name: a name such as rack-1, "
-            "of at most 63 ASCII letters, digits, '_', '.' and '-'");
+  EXPECT_EQ(
+      refusal("seed: 1\n"),
+      "dir/s.yaml:1:1: the scenario has no key 'name'; expected name: a name such as rack-1, of at "
+      "most 63 ASCII letters, digits, '_', '.' and '-', beginning with a letter or digit");
   EXPECT_EQ(refusal("name: s\ncluster:\n  - name: a\n    resources: cpus:1\n"),
             "dir/s.yaml:3:5: cluster[0] has no key 'count'; expected count: an integer from 0 to "
             "1000000");

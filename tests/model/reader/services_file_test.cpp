@@ -124,7 +124,7 @@ TEST(ServicesFile, RefusalsNameTheCause) {
            {job("time_zone: UTC"), "without schedule"},
            {job("templates: [{file: a, signal: HUP}]"), "'signal' only in a service's templates"},
            {web("templates: [{file: a, signal: KILL}]"), "expected one of HUP"},
-           {web("templates: [a/x, b/x]"), "'x' is taken"},
+           {web("templates: [a/x, b/x]"), "'x' is already used"},
            {web("containerizer: docker, sidecars: " + one), "cannot run sidecars"},
            {web("containerizer: docker, before: " + one), "cannot run the steps"},
            {web("before: " + one + ", sidecars: " + one), "two sidecars or steps have the name"},

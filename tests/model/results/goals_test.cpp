@@ -95,11 +95,11 @@ TEST(Goals, WhereNothingWasMeasuredNoGoalIsMet) {
 
 TEST(Goals, AnUnknownPathIsRefusedWithTheNearestOne) {
   EXPECT_EQ(problem("tasks.lots == 0"),
-            (GoalProblem{0, "there is no path 'tasks.lots'; did you mean 'tasks.lost'?"}));
+            (GoalProblem{0, "unknown metric 'tasks.lots'; did you mean 'tasks.lost'?"}));
   EXPECT_EQ(problem("launch_latency_ms.p99 < 5s").message,
-            "there is no path 'launch_latency_ms.p99'; did you mean 'launch_latency.p99'?");
+            "unknown metric 'launch_latency_ms.p99'; did you mean 'launch_latency.p99'?");
   EXPECT_EQ(problem("zzzzzzzzzzzzzz == 0").message,
-            "there is no path 'zzzzzzzzzzzzzz'; expected a path such as tasks.lost");
+            "unknown metric 'zzzzzzzzzzzzzz'; expected a metric such as tasks.lost");
 }
 
 TEST(Goals, EachPartIsRefusedAtItsPlace) {

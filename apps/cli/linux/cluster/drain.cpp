@@ -166,7 +166,7 @@ std::vector<Command> drain_commands() {
       command_with_status<drain>(
           {.command = "drain",
            .argument = "AGENT",
-           .summary = "Stop offering an agent, and kill its tasks.",
+           .summary = "Stop placing tasks on an agent, and kill its tasks.",
            .about = "AGENT is an id or a hostname. The command waits until the tasks have ended "
                     "and their frameworks have acknowledged that. Service instances in a namespace "
                     "are first given time to move. The exit status is 1 if a service's at_least "
@@ -197,7 +197,7 @@ std::vector<Command> drain_commands() {
                       .standard = kDrainTimeout}}}),
       command_of<deactivate>({.command = "deactivate",
                               .argument = "AGENT",
-                              .summary = "Stop offering an agent. Its tasks keep running.",
+                              .summary = "Stop placing tasks on an agent. Its tasks keep running.",
                               .about = "AGENT is an id or a hostname."}),
       command_of<reactivate>({.command = "reactivate",
                               .argument = "AGENT",

@@ -81,6 +81,13 @@ bool has_accounts(const HttpResponse& answer) {
 }
 
 std::string refusal_in(const HttpResponse& answer) {
+  // A master reports its errors as plain text, so an HTML page comes from another server or from a
+  // proxy.
+  const HttpRequest fields{.headers = answer.headers};
+  if (fields.header("Content-Type").starts_with("text/html")) {
+    return "the server responded with status " + std::to_string(answer.status) +
+           " and an HTML page, which a master never does; check --master and any proxy";
+  }
   std::string text = first_line_of(answer.body);
   if (text.empty()) text = "the master responded with status " + std::to_string(answer.status);
   if (api::classify_error(text) == ErrorKind::NeedsTls) {

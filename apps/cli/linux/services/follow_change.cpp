@@ -70,8 +70,8 @@ Result<int> follow_change(SchedulerLink& link, const RequestedChange& asked, Dur
       return refuse("the scheduler has ended; continue with `meseta up`");
     if (!end && watch.elapsed() >= wait) {
       end = {false,
-             "the change did not complete within --wait; the scheduler is still working on it, see "
-             "`meseta ps`"};
+             "the change did not complete within --wait, and the scheduler is still working on it; "
+             "see `meseta ps`"};
     }
     const std::string new_lines =
         progress.next(goal.subjects_in(*view), watch.elapsed(), end.has_value());

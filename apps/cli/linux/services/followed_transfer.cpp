@@ -164,8 +164,8 @@ Result<int> FollowedTransfer::await_end(const std::string& broken) {
   if (!replaces_ && is_replaced) return report_failure("it was too late to cancel the move");
   if (!has_ended())
     return report_failure(
-        "the transfer did not complete within --wait; the scheduler is still working on it, see "
-        "`meseta ps`");
+        "the transfer did not complete within --wait, and the scheduler is still working on it; "
+        "see `meseta ps`");
   if (replaces_)
     complain(without_controls("the old copy stays on " + before_.hostname +
                               " until you run `meseta data delete " + name_ + " --old`"));

@@ -211,7 +211,7 @@ Result<void> check_own_project(const services::Stack& stack, const ServicesView&
       continue;
     return refuse("'" + spec.name + "' in the namespace " + view.space +
                   " belongs to the project '" + services::shown_name(service->project, view.space) +
-                  "', and this file is the project '" +
+                  "', but this file defines the project '" +
                   services::shown_name(stack.project, view.space) +
                   "'; to stop it anyway, use `meseta down " + spec.name + "`");
   }

@@ -48,9 +48,10 @@ Result<std::vector<std::string>> parse_addresses(std::string_view text) {
     const std::size_t end = std::min(text.find(',', begin), text.size());
     const std::string_view address = text.substr(begin, end - begin);
     if (!is_address(address) && socket_path(address).empty()) {
-      return refuse("'" + std::string(address) +
-                    "': expected HOST:PORT, or unix://PATH of at most " +
-                    std::to_string(kSocketPathMax) + " bytes");
+      return refuse(
+          "'" + std::string(address) +
+          "': expected HOST:PORT with a port of at most 65535, or unix://PATH of at most " +
+          std::to_string(kSocketPathMax) + " bytes");
     }
     if (addresses.size() == kAddressesMax) {
       return refuse("too many addresses: expected at most " + std::to_string(kAddressesMax));

@@ -219,7 +219,7 @@ HttpResponse addresses_answer(const NamespaceView& view, const std::string& seen
 
 HttpResponse unknown_namespace(const std::string& name) {
   return refused(404, std::string(api::kUnknownNamespaceText) + " '" + name +
-                          "', or the caller is not allowed to see it");
+                          "', or you are not allowed to see it");
 }
 
 HttpResponse namespaces_unavailable(const std::string& why) {

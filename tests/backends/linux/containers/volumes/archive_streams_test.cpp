@@ -153,8 +153,8 @@ TEST_P(ArchiveStreamsTest, AnExportCanBeImported) {
 
 TEST_P(ArchiveStreamsTest, ARefusalEndsAnEndlessUpload) {
   const auto endless = [] { return std::string(100'000, 'x'); };
-  EXPECT_THAT(upload(endless), ::testing::StartsWith("400 this is no archive"));
-  EXPECT_THAT(await(served_), ::testing::StartsWith("here: this is no archive"));
+  EXPECT_THAT(upload(endless), ::testing::StartsWith("400 the input is not an archive"));
+  EXPECT_THAT(await(served_), ::testing::StartsWith("here: the input is not an archive"));
   EXPECT_THAT(upload(endless, "/busy"), ::testing::StartsWith("409 It is in use"));
 }
 
