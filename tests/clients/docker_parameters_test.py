@@ -219,7 +219,7 @@ class Parameters(Docker):
                 ("publish=31009-31010:80", "does not own port 31010"), ("publish=31000:80-81", "the same length"),
                 ("publish=x:31000:80", "an address"), ("net=host publish=31000:80", "has its own address"),
                 ("expose=1-4097", "at most 4096"), ("expose=80/x", "tcp, udp or sctp"), ("net=bridge net-alias=a", "type USER"),
-                ("ip=::1", "an address"), ("mount=dst=/a,tmpfs-size=1", "of the type volume"), ("mount=src=a", "a target"),
+                ("ip=::1", "an address"), ("mount=dst=/a,tmpfs-size=1", "of type volume"), ("mount=src=a", "a target"),
                 ("mount=type=bind,src={folder}/none,dst=/a", "does not exist"), ("volume=../a:/a", "without '..'"),
                 ("device=/dev/null:x", "path of a device"), ("gpus=many", "a number"), ("health-interval=3", "a duration"),
                 ("label=meseta.agent=x", "is reserved for the agent"), ("rm=false", "removes each container")):

@@ -65,7 +65,8 @@ class Hadoop(FetchTest):
         self.refused("hadoop failed: cat: hdfs://site/b: No such file", *hadoop, "--uri", "hdfs://site/b")
         self.refused("larger than 9 bytes", *hadoop, "--bytes-max", "9", "--uri", "hdfs://site/endless")
         self.refused("nothing for 1 s", *hadoop, "--stall-seconds-max", "1", "--uri", "hdfs://site/silent")
-        self.refused("cannot run /none: No such file or directory; see --hadoop-home", "--hadoop", "/none", "--uri", "hdfs://site/a")
+        self.refused("cannot run /none: No such file or directory; see the agent's --hadoop-home",
+                     "--hadoop", "/none", "--uri", "hdfs://site/a")
         self.assertNotIn("sesame", self.refused("hadoop failed", *hadoop, "--uri", "s3a://ann:sesame@site/b"))
         self.assertEqual(self.files(), {})
 

@@ -293,7 +293,7 @@ class Files(ImportTest):
             self.write(name, "mine")
             ran = self.meseta("scenario", "from", source)
             self.assertEqual((ran.returncode, self.read(name), len(os.listdir(self.folder))), (2, "mine", 2))
-            self.assertIn(f"'{name}' exists", ran.stderr)
+            self.assertIn(f"'{name}' already exists", ran.stderr)
             os.remove(os.path.join(self.folder, name))
         self.write("in.yaml", self.read(source))
         self.assertIn("is one of the input files", self.meseta("scenario", "from", "in.yaml", "--out", "in.yaml", "--force").stderr)
