@@ -25,7 +25,7 @@ class Frameworks(unittest.TestCase):
 
     def test_each_rule_that_a_report_links_to_has_a_heading(self) -> None:
         source = "".join(file.read_text(encoding="utf-8") for file in Path("apps/harness/judge").glob("finding_text.*"))
-        rules = re.findall(r'(?:about\(|under\(| k\w+ = )"([a-z-]+)"', source)
+        rules = re.findall(r'(?:finding_for_example\(|finding_for_rule\(| k\w+ = )"([a-z-]+)"', source)
         headings = re.findall(r"(?m)^### ([a-z-]+)$", Path("docs/reference/check.md").read_text(encoding="utf-8"))
         self.assertTrue(rules)
         self.assertCountEqual(headings, rules)
