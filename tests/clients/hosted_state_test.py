@@ -165,7 +165,7 @@ class OneMaster(HostedCase):
         self.cluster.command += ["--cluster-id", framework[:8]]
         for forget in (self.restore, lambda: shutil.rmtree(self.work), lambda: None):
             self.while_stopped(forget)
-            self.until(lambda: "db.1, but no scheduler; they stay" in self.meseta("ps", "--master", self.masters))
+            self.until(lambda: "db.1, but no scheduler; they keep running" in self.meseta("ps", "--master", self.masters))
             self.assertIn(f"`meseta teardown {framework}`", self.meseta("ps"))
             self.assertEqual((self.timeouts(), self.running()), ([3650], ["db.1"]))
         self.meseta("teardown", framework)

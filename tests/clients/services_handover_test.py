@@ -135,7 +135,7 @@ class Handover(ApiCase):
         body = {"framework_id": json.loads(self.meseta("ps", "--json"))["framework_id"], "framework_name": "services",
                 "encoding": trial["encoding"], "state": trial["after"], "dry_run": True}
         self.call("/shop/handover", body)
-        self.refused(400, "knows no framework", "/shop/handover", {**body, "framework_id": "other"})
+        self.refused(400, "does not know the framework", "/shop/handover", {**body, "framework_id": "other"})
         for words, state in (("damaged", good[:-1]), ("length", b"\xff\xff\x7f" + good), ("order", good.replace(b"aa", b"cc")),
                              ("name", good.replace(b"aa", b"..")), ("resources", good.replace(b"cpus:", b"cpus(")),
                              ("template", good.replace(b"conf\0", b"conf" + long, 1)),

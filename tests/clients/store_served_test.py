@@ -58,7 +58,7 @@ class Announced(unittest.TestCase):
     def test_bad_flags_are_refused(self) -> None:
         for words, why in ((["--", "true", "{zk}"], "needs a ZooKeeper"), (["--zk", self.url, "--", "true"], "has no {zk}"),
                            (["--zk", "etcd://a:1/b", "--", "true", "{zk}"], "expected zk://"),
-                           (["--zk", "zk://a:hidden@a:1/b", "--", "true", "{zk}"], "no login")):
+                           (["--zk", "zk://a:hidden@a:1/b", "--", "true", "{zk}"], "do not log in")):
             done = meseta("check", EXAMPLE, *words)
             self.assertEqual(done.returncode, 2)
             self.assertIn(why, done.stderr)

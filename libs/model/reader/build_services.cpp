@@ -209,7 +209,8 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
       if (!is_label(one.name())) {
         building.refuse(one, "name",
                         "name is " + quote_input(one.name()) +
-                            "; expected lower-case letters, digits and '-', as it is used in DNS");
+                            "; expected lower-case letters, digits and '-', ending in a letter or "
+                            "digit, because the name is used in DNS");
       } else if (!definitions.emplace(one.name(), &one).second) {
         building.refuse(one, "name",
                         "two services or jobs have the name " + quote_input(one.name()) +

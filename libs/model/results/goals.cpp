@@ -57,7 +57,13 @@ class Tokens {
 
 std::string suggestion_for(std::string_view word, std::span<const std::string> candidates,
                            const std::string& otherwise) {
-  const std::string_view near = closest(word, candidates);
+  // A name that begins with the word, as `waiting.p50` begins with `wait`, is a better guess than a
+  // name with a similar spelling.
+  const auto longer = std::ranges::find_if(candidates, [&](const std::string& candidate) {
+    return !word.empty() && candidate.starts_with(word);
+  });
+  const std::string_view near =
+      longer != candidates.end() ? std::string_view(*longer) : closest(word, candidates);
   return near.empty() ? otherwise : "did you mean '" + std::string(near) + "'?";
 }
 

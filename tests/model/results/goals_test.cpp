@@ -96,6 +96,8 @@ TEST(Goals, WhereNothingWasMeasuredNoGoalIsMet) {
 TEST(Goals, AnUnknownPathIsRefusedWithTheNearestOne) {
   EXPECT_EQ(problem("tasks.lots == 0"),
             (GoalProblem{0, "unknown metric 'tasks.lots'; did you mean 'tasks.lost'?"}));
+  EXPECT_TRUE(
+      problem("wait < 1m").message.starts_with("unknown metric 'wait'; did you mean 'waiting."));
   EXPECT_EQ(problem("launch_latency_ms.p99 < 5s").message,
             "unknown metric 'launch_latency_ms.p99'; did you mean 'launch_latency.p99'?");
   EXPECT_EQ(problem("zzzzzzzzzzzzzz == 0").message,

@@ -61,9 +61,10 @@ ErrorOr<Json> NamespaceClient::ask(HttpRequest request, const std::string& last)
     const bool missing = master_.status() == 404;
     unknown_ = missing && api::classify_error(answer.error().message) == ErrorKind::NotFound;
     if (!missing || unknown_) return answer;
-    return refuse_as(ErrorKind::Unsupported, "the master at " + master_.finder()->display_text() +
-                                                 " does not support namespaces; with Mesos or an "
-                                                 "earlier Meseta release, use a state folder");
+    return refuse_as(ErrorKind::Unsupported,
+                     "the server at " + master_.finder()->display_text() +
+                         " does not support namespaces; check --master, or with Mesos or an "
+                         "earlier Meseta release, use a state folder");
   }
 }
 
