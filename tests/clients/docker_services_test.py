@@ -213,7 +213,7 @@ class Images(ServiceCase):
         self.cluster("--acls", json.dumps({"run_tasks": [{"principals": {"type": "NONE"}, "users": {"values": ["root"]}}]}))
         self.as_nobody()
         self.scheduler()
-        self.assertIn("as user 'root', which is required to run as the image's user; set `user`", self.up(web(self.name), status=1))
+        self.assertIn("as user 'root', which is needed to run as the image's user; set `user`", self.up(web(self.name), status=1))
         self.up(web(self.name, "$(id -u)", user="nobody"))
         self.assertEqual(self.said(), ["65534", "65534"])
 

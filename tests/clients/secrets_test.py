@@ -130,7 +130,7 @@ class References(SecretCase):
     def test_bad_secrets_are_refused(self) -> None:
         self.store("eng/db", '{"list": []}')
         self.store("eng/empty", "\n")
-        for secret, why in ((inline(b"a\0"), "NUL bytes"), (inline(b"\xff"), "UTF-8"), ({}, "value or a reference"),
+        for secret, why in ((inline(b"a\0"), "zero bytes"), (inline(b"\xff"), "UTF-8"), ({}, "value or a reference"),
                             ({**named("a"), **inline("a")}, "value or a reference"), (named("db", key="a"), "does not contain this key"),
                             (named("db", key="list"), "expected a string"), (named("empty"), "the file is empty"),
                             (named("password", key="a"), "invalid JSON at column 1")):

@@ -145,7 +145,8 @@ class UntidyHosts(JoinedCase):
         self.up()
         self.assertEqual((self.works(), self.findings()), (True, ""))
         self.machine.run("firewall-cmd --reload")
-        self.assertEqual((self.works(), self.findings()), (True, ""))
+        self.assertTrue(self.works())
+        wait_until(lambda: not self.findings())  # The agent may have looked at the firewall in the middle of the reload.
         self.node.run("down", "-n", "shop", "--yes")
         zones = "firewall-cmd --get-active-zones; firewall-cmd --permanent --zone=trusted --list-interfaces"
         wait_until(lambda: "meseta" not in self.machine.run(zones))

@@ -28,7 +28,7 @@ class Anywhere(VolumeCase):
         for path in ("../up", ".", "/", "stdout"):
             self.assertRegex(self.result("true", used_as(one, path)), "TASK_FAILED: .*persistent volume 'one' .*container_path")
         self.assertIn("overlaps the container_path of 'one'", self.result("true", one, used_as(two, "data/in")))
-        self.assertIn("without '..'", self.result("true", one, volumes=(bind("data/../two", "/srv"),)))
+        self.assertIn("does not contain '..'", self.result("true", one, volumes=(bind("data/../two", "/srv"),)))
         self.folder(one).rmdir()
         self.assertRegex(self.result("true", one), "TASK_FAILED: .*'one'.*folder")
         self.assertFalse(self.folder(one).exists())
@@ -110,7 +110,7 @@ class Executors(VolumeCase):
         self.assertEqual([(self.folder(volume) / "f").read_text() for volume in (own, first, late)], ["0\n", "1\n", "2\n"])
         name = self.launch("cat data/f # stay", late, executor=executor)
         self.assertEqual(self.framework.running(name)["message"], "2\n")
-        self.assertRegex(self.result("touch reached", first, executor=executor), "TASK_FAILED: .*has 'late' there")
+        self.assertRegex(self.result("touch reached", first, executor=executor), "TASK_FAILED: .*has volume 'late' at this path")
         self.assertIn("a name without '/'", self.result("touch reached", used_as(first, "/srv"), executor=executor))
         self.result(f"ln -s {self.host}/mount link", executor=executor)
         self.assertIn("already has files at this path", self.result("touch reached", used_as(first, "link"), executor=executor))
