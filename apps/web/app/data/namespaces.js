@@ -15,7 +15,7 @@ export class Namespaces {
     return Math.max(POLL_MIN_MS, POLL_MS_PER_SERVICE * this.services.length);
   }
 
-  // Requests an endpoint whose answer depends on who has signed in.
+  // Requests an endpoint whose answer depends on the signed-in account.
   async page(path, parameters) {
     return (await request(parameters ? withQuery(path, parameters) : path, {headers: this.headers})).json();
   }

@@ -21,7 +21,7 @@ struct PersistentVolume {
   std::int64_t bytes = 0;
   bool shared = false;
   bool read_only = false;
-  // Holder says who has the volume among its resources: the container itself, the executor of the
+  // Holder names the owner of the volume resource: the container itself, the executor of the
   // container's task group, or one of the container's tasks.
   enum class Holder : std::uint8_t {
     Container,

@@ -208,7 +208,7 @@ void PeerSession::receive(std::string_view frame) {
   const bool is_removal = message.is<ShutdownAgent>() && message.as<ShutdownAgent>().gone;
   router_.deliver(session_, std::move(message));
   reactor_.schedule_turn();
-  // The engine must handle the message first, because `on_removed` makes it close this session.
+  // `on_removed` makes the engine close the session, so the engine must handle the message first.
   if (is_removal && remote_.on_removed) reactor_.post(remote_.on_removed);
 }
 
