@@ -78,6 +78,40 @@ std::vector<std::string> normalized(const CommandLine& line, std::span<const std
   return rewritten;
 }
 
+// Returns the flag that `argument` spells as `--name` or `-x`, or null if it spells none.
+const Flag* flag_spelled_by(const CommandLine& line, const std::string& argument) {
+  if (argument.starts_with("--")) return line.find(argument.substr(2));
+  const auto found = std::find_if(line.flags.begin(), line.flags.end(), [&](const Flag& flag) {
+    return !flag.letter.empty() && argument == "-" + flag.letter;
+  });
+  return found == line.flags.end() ? nullptr : &*found;
+}
+
+// Returns true if `argument` is `--` or one of the subcommand's flags, with or without `=VALUE`.
+bool is_flag_or_dashes(const CommandLine& line, const std::string& argument) {
+  const std::string name = argument.substr(0, argument.find('='));
+  return argument == "--" || name == "--help" || name == "-h" ||
+         flag_spelled_by(line, name) != nullptr ||
+         (name.starts_with("--") && negated_flag(line, name.substr(2)) != nullptr);
+}
+
+std::string missing_value(const std::string& name, const std::string& placeholder) {
+  return name + ": missing value; expected " + name + " " + placeholder;
+}
+
+// Returns an error if a flag that needs a value is followed by another flag or by `--`. Boost's
+// parser would take that as the value, so `--role $UNSET --dry-run` would not be a dry run.
+Result<void> check_values_are_given(const CommandLine& line,
+                                    std::span<const std::string> arguments) {
+  for (std::size_t i = 0; i + 1 < arguments.size() && arguments[i] != "--"; ++i) {
+    const Flag* const flag = flag_spelled_by(line, arguments[i]);
+    const bool needs_value = flag != nullptr && !flag->value.empty() && flag->value != kBool;
+    if (needs_value && is_flag_or_dashes(line, arguments[i + 1]))
+      return refuse(missing_value("--" + flag->name, flag->value));
+  }
+  return {};
+}
+
 std::string see_help(const CommandLine& line) { return "see `meseta help " + line.command + "`"; }
 
 // Returns the error message for an unknown flag. `option` may include a value, as in `--zk=host`.
@@ -96,8 +130,7 @@ std::string syntax_error(const CommandLine& line, const po::invalid_command_line
   const std::string name = error.get_option_name();
   if (error.kind() == po::invalid_syntax::missing_parameter) {
     const Flag* const flag = line.find(name.substr(name.find_first_not_of('-')));
-    return name + ": missing value; expected " + name + " " +
-           (flag == nullptr ? "VALUE" : flag->value);
+    return missing_value(name, flag == nullptr ? "VALUE" : flag->value);
   }
   if (error.kind() == po::invalid_syntax::extra_parameter) return name + " takes no value";
   return std::string(error.what()) + "; " + see_help(line);
@@ -131,13 +164,6 @@ Result<std::vector<std::string>> split_command(const CommandLine& line,
     if (arguments.back() == "--") complain("warning: no COMMAND follows `--`, so none is run");
     return {};
   }
-  // If the flag before `--` lacks its value, the parser takes `--` as the value and reads the
-  // command's flags as ours. Report the missing value instead.
-  if (dashes != arguments.begin() && dashes[-1].starts_with("--")) {
-    const Flag* const flag = line.find(dashes[-1].substr(2));
-    if (flag != nullptr && !flag->value.empty() && flag->value != kBool)
-      return refuse("--" + flag->name + ": missing value before `--`");
-  }
   std::vector<std::string> command(dashes + 1, arguments.end());
   if (command.empty() || command.front().empty()) return refuse("missing COMMAND after `--`");
   if (positionals.size() < command.size()) return {};
@@ -145,19 +171,8 @@ Result<std::vector<std::string>> split_command(const CommandLine& line,
   return command;
 }
 
-std::string unexpected_argument(const CommandLine& line, std::span<const std::string> arguments,
-                                const std::string& extra, std::size_t most) {
-  // In `--set --wait 3s`, the parser takes `--wait` as the value of `--set`, which leaves `3s`
-  // over. The user's mistake is then the missing value.
-  const auto flag_in = [&](const std::string& word) {
-    return word.starts_with("--") ? line.find(word.substr(2)) : nullptr;
-  };
-  for (std::size_t i = 0; i + 2 < arguments.size(); ++i) {
-    const Flag* const flag = flag_in(arguments[i]);
-    const bool needs_value = flag != nullptr && !flag->value.empty() && flag->value != kBool;
-    if (needs_value && flag_in(arguments[i + 1]) != nullptr && arguments[i + 2] == extra)
-      return arguments[i] + ": missing value; expected " + arguments[i] + " " + flag->value;
-  }
+std::string unexpected_argument(const CommandLine& line, const std::string& extra,
+                                std::size_t most) {
   // A URL may contain a password, so the message shows only its scheme.
   const std::size_t url = extra.find("://");
   return "unexpected argument '" +
@@ -235,6 +250,7 @@ std::string Flags::placed(const std::string& error) const {
 }
 
 Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> arguments) {
+  TRY(check_values_are_given(line, arguments));
   const po::options_description options = parser_options(line);
   po::positional_options_description positional;
   positional.add(kArgument, -1);
@@ -286,7 +302,7 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
     flags.command_.assign(positionals.begin() + static_cast<std::ptrdiff_t>(most),
                           positionals.end());
   } else if (positionals.size() > most && !many) {
-    return refuse(unexpected_argument(line, arguments, positionals[most], most));
+    return refuse(unexpected_argument(line, positionals[most], most));
   }
   if (positionals.size() < most && !line.argument_optional) {
     return refuse("missing " + line.argument + "; expected `meseta " + line.command + " " +

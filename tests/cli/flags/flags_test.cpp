@@ -11,7 +11,7 @@ CommandLine line() {
           .argument = "SCENARIO",
           .summary = "Run it.",
           .flags = {{.name = "dry-run"},
-                    {.name = "seed", .value = "N"},
+                    {.name = "seed", .value = "N", .letter = "s"},
                     {.name = "strict", .value = std::string(kBool)},
                     {.name = "set", .value = "PATH=VALUE", .repeatable = true}}};
 }
@@ -75,6 +75,43 @@ TEST(Flags, ErrorsNameTheFlag) {
   EXPECT_EQ(error({"x", "--seed", "--seed", "1"}), "--seed: missing value; expected --seed N");
   EXPECT_EQ(error({"x", "--dry-run=yes"}), "--dry-run takes no value");
   EXPECT_THAT(error({"x", "--dry"}), ::testing::HasSubstr("--dry"));  // Nothing is guessed.
+}
+
+// Returns each way to write a flag of line() as one argument.
+std::vector<std::string> all_spellings() {
+  std::vector<std::string> spellings{"--help", "-h", "--dry_run", "--no-dry-run", "--no_strict"};
+  const CommandLine known = line();
+  for (const Flag& flag : known.flags) {
+    spellings.insert(spellings.end(), {"--" + flag.name, "--" + flag.name + "=true"});
+    if (!flag.letter.empty()) spellings.push_back("-" + flag.letter);
+  }
+  return spellings;
+}
+
+TEST(Flags, NoFlagIsTakenAsTheValueOfAnother) {
+  for (const std::string& next : all_spellings()) {
+    for (const char* const seed : {"--seed", "-s"}) {
+      EXPECT_EQ(error({"x", seed, next}), "--seed: missing value; expected --seed N") << next;
+      EXPECT_EQ(error({seed, next, "x"}), "--seed: missing value; expected --seed N") << next;
+    }
+    EXPECT_EQ(parse({"x", "--seed=" + next}).value().get("seed"), next);
+  }
+  EXPECT_EQ(error({"--seed", "--", "x"}), "--seed: missing value; expected --seed N");
+}
+
+TEST(Flags, AValueMayBeginWithADashIfItIsNoFlag) {
+  for (const char* const value : {"-1", "-", "--other"}) {
+    EXPECT_EQ(parse({"x", "--seed", value}).value().get("seed"), value);
+  }
+}
+
+TEST(Flags, TheFlagsOfACommandAfterTwoDashesAreNotChecked) {
+  CommandLine with_command = line();
+  with_command.may_take_command = true;
+  const std::vector<std::string> arguments{"x", "--", "tool", "--seed", "--dry-run"};
+
+  EXPECT_THAT(parse_flags(with_command, arguments).value().command(),
+              ::testing::ElementsAre("tool", "--seed", "--dry-run"));
 }
 
 TEST(Flags, HelpNeedsNoArgument) { EXPECT_TRUE(parse({"--help"})->has("help")); }
