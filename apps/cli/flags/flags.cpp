@@ -78,21 +78,32 @@ std::vector<std::string> normalized(const CommandLine& line, std::span<const std
   return rewritten;
 }
 
-// Returns the flag that `argument` spells as `--name` or `-x`, or null if it spells none.
-const Flag* flag_spelled_by(const CommandLine& line, const std::string& argument) {
-  if (argument.starts_with("--")) return line.find(argument.substr(2));
-  const auto found = std::find_if(line.flags.begin(), line.flags.end(), [&](const Flag& flag) {
-    return !flag.letter.empty() && argument == "-" + flag.letter;
-  });
-  return found == line.flags.end() ? nullptr : &*found;
-}
+// The last flag in one argument, such as `--seed`, `--seed=1`, `-n`, `-nshop` or `-it`.
+struct WrittenFlag {
+  const Flag* flag = nullptr;  // Null if the argument is not a flag of the subcommand.
+  bool has_value = false;      // True if the argument itself contains the value.
+};
 
-// Returns true if `argument` is `--` or one of the subcommand's flags, with or without `=VALUE`.
-bool is_flag_or_dashes(const CommandLine& line, const std::string& argument) {
-  const std::string name = argument.substr(0, argument.find('='));
-  return argument == "--" || name == "--help" || name == "-h" ||
-         flag_spelled_by(line, name) != nullptr ||
-         (name.starts_with("--") && negated_flag(line, name.substr(2)) != nullptr);
+// Returns the last flag in `argument`. Several short flags count only if each letter is known.
+WrittenFlag flag_in(const CommandLine& line, const std::string& argument) {
+  if (argument.starts_with("--")) {
+    const std::size_t equals = argument.find('=');
+    const std::string name = argument.substr(0, equals).substr(2);
+    const Flag* const flag = line.find(name);
+    return {.flag = flag != nullptr ? flag : negated_flag(line, name),
+            .has_value = equals != std::string::npos};
+  }
+  if (!argument.starts_with('-')) return {};
+  const Flag* last = nullptr;
+  for (const char letter : argument.substr(1)) {
+    if (last != nullptr && !last->value.empty()) return {.flag = last, .has_value = true};
+    const auto found = std::find_if(line.flags.begin(), line.flags.end(), [&](const Flag& flag) {
+      return flag.letter == std::string(1, letter);
+    });
+    if (found == line.flags.end()) return {};
+    last = &*found;
+  }
+  return {.flag = last};
 }
 
 std::string missing_value(const std::string& name, const std::string& placeholder) {
@@ -100,13 +111,14 @@ std::string missing_value(const std::string& name, const std::string& placeholde
 }
 
 // Returns an error if a flag that needs a value is followed by another flag or by `--`. Boost's
-// parser would take that as the value, so `--role $UNSET --dry-run` would not be a dry run.
-Result<void> check_values_are_given(const CommandLine& line,
-                                    std::span<const std::string> arguments) {
+// parser would take the next argument as the value, so `--role $UNSET --dry-run` would not be a dry
+// run.
+Result<void> check_values_are_given(CommandLine line, std::span<const std::string> arguments) {
+  line.flags.push_back({.name = "help", .letter = "h"});
   for (std::size_t i = 0; i + 1 < arguments.size() && arguments[i] != "--"; ++i) {
-    const Flag* const flag = flag_spelled_by(line, arguments[i]);
-    const bool needs_value = flag != nullptr && !flag->value.empty() && flag->value != kBool;
-    if (needs_value && is_flag_or_dashes(line, arguments[i + 1]))
+    const auto [flag, has_value] = flag_in(line, arguments[i]);
+    if (flag == nullptr || has_value || flag->value.empty() || flag->value == kBool) continue;
+    if (arguments[i + 1] == "--" || flag_in(line, arguments[i + 1]).flag != nullptr)
       return refuse(missing_value("--" + flag->name, flag->value));
   }
   return {};

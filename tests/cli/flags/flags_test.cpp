@@ -10,7 +10,7 @@ CommandLine line() {
   return {.command = "run",
           .argument = "SCENARIO",
           .summary = "Run it.",
-          .flags = {{.name = "dry-run"},
+          .flags = {{.name = "dry-run", .letter = "d"},
                     {.name = "seed", .value = "N", .letter = "s"},
                     {.name = "strict", .value = std::string(kBool)},
                     {.name = "set", .value = "PATH=VALUE", .repeatable = true}}};
@@ -79,7 +79,8 @@ TEST(Flags, ErrorsNameTheFlag) {
 
 // Returns each way to write a flag of line() as one argument.
 std::vector<std::string> all_spellings() {
-  std::vector<std::string> spellings{"--help", "-h", "--dry_run", "--no-dry-run", "--no_strict"};
+  std::vector<std::string> spellings{"--help",      "-h",  "-dh", "--dry_run", "--no-dry-run",
+                                     "--no_strict", "-ds", "-s1", "-ds1"};
   const CommandLine known = line();
   for (const Flag& flag : known.flags) {
     spellings.insert(spellings.end(), {"--" + flag.name, "--" + flag.name + "=true"});
@@ -90,7 +91,7 @@ std::vector<std::string> all_spellings() {
 
 TEST(Flags, NoFlagIsTakenAsTheValueOfAnother) {
   for (const std::string& next : all_spellings()) {
-    for (const char* const seed : {"--seed", "-s"}) {
+    for (const char* const seed : {"--seed", "-s", "-ds"}) {
       EXPECT_EQ(error({"x", seed, next}), "--seed: missing value; expected --seed N") << next;
       EXPECT_EQ(error({seed, next, "x"}), "--seed: missing value; expected --seed N") << next;
     }
@@ -100,7 +101,7 @@ TEST(Flags, NoFlagIsTakenAsTheValueOfAnother) {
 }
 
 TEST(Flags, AValueMayBeginWithADashIfItIsNoFlag) {
-  for (const char* const value : {"-1", "-", "--other"}) {
+  for (const char* const value : {"-1", "-", "--other", "-dx"}) {
     EXPECT_EQ(parse({"x", "--seed", value}).value().get("seed"), value);
   }
 }
