@@ -80,18 +80,6 @@ std::vector<std::string> build_aliases(const Message& from, const Building& buil
   return sorted_names(from.aliases());
 }
 
-std::vector<std::string> build_namespaces(
-    const google::protobuf::Message& from, const char* key,
-    const google::protobuf::RepeatedPtrField<std::string>& names, const Building& building) {
-  for (int i = 0; i < names.size(); ++i) {
-    if (is_label(names[i])) continue;
-    building.findings.refuse(
-        building.places.of_item(from, key, i),
-        quote_input(names[i]) + " is not a valid namespace name; expected a name such as blog");
-  }
-  return sorted_names(names);
-}
-
 std::vector<services::JoinedNetwork> build_joined_networks(const scenario::ServiceOrJob& from,
                                                            const Building& building) {
   // The limit on the `shared_with` items in all networks of a service. For each instance, each item
@@ -108,12 +96,11 @@ std::vector<services::JoinedNetwork> build_joined_networks(const scenario::Servi
       building.refuse(one, "name",
                       "the network " + one.name() + " is listed twice; expected each network once");
     }
-    networks.push_back(
-        {.name = one.name(),
-         .internal = one.internal(),
-         .external = one.external(),
-         .aliases = build_aliases(one, building),
-         .shared_with = build_namespaces(one, "shared_with", one.shared_with(), building)});
+    networks.push_back({.name = one.name(),
+                        .internal = one.internal(),
+                        .external = one.external(),
+                        .aliases = build_aliases(one, building),
+                        .shared_with = sorted_names(one.shared_with())});
     sharings += networks.back().shared_with.size();
   }
   if (sharings > kSharingsMax) {
@@ -146,8 +133,8 @@ void build_service_network(const scenario::ServiceOrJob& from, bool is_private,
                         " in a file with private_network; expected host, or no 'network' key");
   }
   spec.terms.aliases = build_aliases(from, building);
-  spec.terms.allowed_namespaces = build_namespaces(from, "allow", from.allow(), building);
-  spec.terms.calls = build_namespaces(from, "calls", from.calls(), building);
+  spec.terms.allowed_namespaces = sorted_names(from.allow());
+  spec.terms.calls = sorted_names(from.calls());
   spec.terms.networks = build_joined_networks(from, building);
   spec.terms.published = build_published(from, building);
   build_private_ports(from, building, spec);

@@ -172,13 +172,11 @@ void check_uses(const scenario::Scenario& from, const Building& building) {
   for (const auto& [name, one] : all) {
     for (int i = 0; i < one->uses_size(); ++i) {
       const std::string& used = one->uses(i);
-      if (is_label(used) && !jobs.contains(used)) continue;
+      if (!jobs.contains(used)) continue;
       return building.findings.refuse(
           building.places.of_item(*one, "uses", i),
           quote_input(used) +
-              (is_label(used)
-                   ? " is a job, which has no address; expected jobs to be listed in depends_on"
-                   : " is not a valid service name; expected lower-case letters, digits and '-'"));
+              " is a job, which has no address; expected jobs to be listed in depends_on");
     }
   }
   std::set<std::string> path;

@@ -120,10 +120,10 @@ std::vector<services::Port> build_ports(const scenario::ServiceOrJob& from,
   std::set<std::string> names;
   std::set<std::uint32_t> fixed;
   for (const scenario::Port& port : from.ports()) {
-    if (!port.name().empty() && !(is_label(port.name()) && names.insert(port.name()).second)) {
-      building.refuse(port, "name",
-                      "name is " + quote_input(port.name()) +
-                          "; expected a unique name of lower-case letters, digits and '-'");
+    if (!port.name().empty() && !names.insert(port.name()).second) {
+      building.refuse(
+          port, "name",
+          "two ports have the name " + quote_input(port.name()) + "; expected unique names");
     }
     if (port.host() != 0 && !fixed.insert(port.host()).second) {
       building.refuse(port, "host",
@@ -282,10 +282,7 @@ void add_companions(const scenario::ServiceOrJob& from, const Building& building
   for (const bool step : {true, false}) {
     for (const scenario::Companion& one : step ? from.before() : from.sidecars()) {
       const std::string name = quote_input(one.name());
-      if (!is_label(one.name())) {
-        building.refuse(one, "name",
-                        "name is " + name + "; expected lower-case letters, digits and '-'");
-      } else if (!names.insert(one.name()).second) {
+      if (!names.insert(one.name()).second) {
         building.refuse(one, "name",
                         "two sidecars or steps have the name " + name + "; expected unique names");
       }

@@ -14,6 +14,7 @@
 #include "model/reader/build_service_parts.hpp"
 #include "model/reader/services_file.hpp"
 #include "model/reader/zone_rule.hpp"
+#include "model/scenario/forms.hpp"
 #include "services/data/shared_data.hpp"
 #include "services/dependency_graph.hpp"
 #include "services/rollout.hpp"
@@ -194,7 +195,8 @@ void check_dependencies(Definitions left, const services::Stack& stack, const Bu
 services::Stack build_stack(const scenario::Scenario& from, const Building& building,
                             Definitions& definitions) {
   services::Stack stack{.space = from.namespace_()};
-  if (!is_label(stack.space)) {
+  // The schema cannot check this, because a request may replace the namespace of the file.
+  if (!stack.space.empty() && !is_dns_label(stack.space)) {
     building.refuse(from, "namespace", check_namespace(stack.space).error().message);
   }
   if (from.private_network() && stack.space.empty()) {
@@ -206,12 +208,7 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
   std::uint64_t instances = 0;
   for (const bool job : {false, true}) {
     for (const Definition& one : job ? from.jobs() : from.services()) {
-      if (!is_label(one.name())) {
-        building.refuse(one, "name",
-                        "name is " + quote_input(one.name()) +
-                            "; expected lower-case letters, digits and '-', ending in a letter or "
-                            "digit, because the name is used in DNS");
-      } else if (!definitions.emplace(one.name(), &one).second) {
+      if (!definitions.emplace(one.name(), &one).second) {
         building.refuse(one, "name",
                         "two services or jobs have the name " + quote_input(one.name()) +
                             "; expected unique names");
@@ -377,11 +374,6 @@ void add_disk_for_data(const scenario::Scenario& from, const Building& building,
 services::Stack build_stack(const scenario::Scenario& from, const Building& building) {
   Definitions definitions;
   return build_stack(from, building, definitions);
-}
-
-bool is_label(std::string_view name) {
-  return !name.ends_with('-') &&
-         name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string_view::npos;
 }
 
 std::optional<FrameworkSpec> build_services(const scenario::Scenario& from,

@@ -21,8 +21,4 @@ namespace meseta {
                                                 const scenario::ServiceOrJob& of,
                                                 const Building& building);
 
-// Returns true if `name` has only the characters of a DNS label (lower-case letters, digits and
-// `-`) and does not end with `-`. It does not check the length, which the schema limits to 63.
-[[nodiscard]] bool is_label(std::string_view name);
-
 }  // namespace meseta

@@ -61,6 +61,9 @@ std::string text_description(scenario::Form form) {
     case scenario::NAME:
       return "a name such as rack-1, of at most 63 ASCII letters, digits, '_', '.' and '-', "
              "beginning with a letter or digit";
+    case scenario::DNS_LABEL:
+      return "a name that is valid in DNS, of at most 63 lower-case letters, digits and '-', "
+             "beginning and ending with a letter or digit";
     case scenario::ROLE:
       return "a role such as *, web or eng/search";
     case scenario::RESOURCES:
@@ -227,6 +230,8 @@ class ScalarReader {
         return false;
       case scenario::NAME:
         return is_name(text);
+      case scenario::DNS_LABEL:
+        return is_dns_label(text);
       case scenario::ROLE:
         return validate_role(text).has_value();
       case scenario::DOMAIN:

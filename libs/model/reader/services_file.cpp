@@ -2,7 +2,6 @@
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
-#include "model/reader/build_services.hpp"
 #include "model/reader/scenario_tree.hpp"
 #include "model/scenario/forms.hpp"
 
@@ -56,9 +55,10 @@ bool is_simulation_only(const YamlEntry& entry) {
 }  // namespace
 
 Result<void> check_namespace(const std::string& name) {
-  if (is_name(name) && is_label(name)) return {};
+  if (is_dns_label(name)) return {};
   return refuse("the namespace is " + quote_input(name) +
-                "; expected a name such as shop, of at most 63 lower-case letters, digits and '-'");
+                "; expected a name such as shop, of at most 63 lower-case letters, digits and '-', "
+                "beginning and ending with a letter or digit");
 }
 
 Result<services::Stack> parse_stack(const ServicesFile& file) {

@@ -21,6 +21,11 @@ bool is_name(std::string_view text) {
   });
 }
 
+bool is_dns_label(std::string_view text) {
+  return is_name(text) && !text.ends_with('-') &&
+         text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string_view::npos;
+}
+
 bool is_domain(std::string_view text) {
   for (std::size_t parts = 1; parts <= kDomainPartsMax; ++parts) {
     const std::size_t slash = text.find('/');

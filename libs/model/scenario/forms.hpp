@@ -14,6 +14,9 @@ namespace meseta {
 // Returns true if `text` consists of 1 to 63 ASCII letters, digits, `_`, `.` and `-`, and begins
 // with a letter or a digit.
 bool is_name(std::string_view text);
+// Returns true if `text` consists of 1 to 63 lower-case letters, digits and `-`, and neither begins
+// nor ends with `-`.
+bool is_dns_label(std::string_view text);
 
 inline constexpr std::size_t kDomainPartsMax = 8;
 // Returns true if `text` consists of one to eight valid names (see is_name()) separated by `/`.

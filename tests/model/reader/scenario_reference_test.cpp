@@ -117,6 +117,7 @@ std::string form_name(scenario::Form form) {
   if (form == scenario::ODDS) return "probability";
   if (form == scenario::THOUSANDTHS) return "number";
   if (form == scenario::LONG_TEXT) return "long text";
+  if (form == scenario::DNS_LABEL) return "DNS label";
   if (form == scenario::JSON) return "Mesos flag";
   return lower(scenario::Form_Name(form));
 }
@@ -186,7 +187,8 @@ std::string meaning_of(const FieldDescriptor& field, const Comments& comments) {
   if (!rule.preset().empty()) text += " Default: " + code(rule.preset()) + ".";
   // The type says enough about numbers and names.
   const bool free_text = field.cpp_type() == FieldDescriptor::CPPTYPE_STRING &&
-                         rule.form() != scenario::NAME && rule.form() != scenario::ROLE;
+                         rule.form() != scenario::NAME && rule.form() != scenario::DNS_LABEL &&
+                         rule.form() != scenario::ROLE;
   if (free_text && !rule.example().empty() && field.name() != "name") {
     const std::string value = field.is_repeated() ? "[" + rule.example() + "]" : rule.example();
     text += " Example: " + code(value) + ".";

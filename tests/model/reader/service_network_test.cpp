@@ -55,7 +55,7 @@ TEST(ServiceNetworks, RefusalsNameTheCause) {
            {"image: x, networks: [a, {name: a}]", "a is listed twice"},
            {"image: x, networks: [{name: a, aliases: [192.0.2.1]}]", "the alias is '192.0.2.1'"},
            {"image: x, networks: [{name: a, shared_with: [Front]}]",
-            "is not a valid namespace name"},
+            "expected a name that is valid in DNS"},
            {"image: x, networks: [{name: a, shared_with: [" + many +
                 "]}, {name: b, shared_with: [" + many + "]}]",
             "102 items"},

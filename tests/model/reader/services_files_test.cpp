@@ -97,12 +97,32 @@ TEST(ServicesFiles, HealthChecksNameTheirPort) {
   EXPECT_EQ(spec_in(web(ports + "health: {http: /, port: 90}")).task.health.port, 2);
 }
 
+TEST(ServicesFiles, NamesThatAreInvalidInDnsAreRefusedWithTheSameRule) {
+  const auto files_with = [](const std::string& name) {
+    const std::string quoted = "'" + name + "'";
+    return std::vector<std::string>{"services: [{name: " + quoted + ", image: x}]",
+                                    "jobs: [{name: " + quoted + ", image: x}]",
+                                    web("uses: [" + quoted + "]"),
+                                    web("allow: [" + quoted + "]"),
+                                    web("calls: [" + quoted + "]"),
+                                    web("networks: [{name: a, shared_with: [" + quoted + "]}]"),
+                                    web("ports: [{port: 80, name: " + quoted + "}]"),
+                                    web("sidecars: [{image: x, name: " + quoted + "}]"),
+                                    web("before: [{image: x, name: " + quoted + "}]")};
+  };
+  for (const std::string& name :
+       std::vector<std::string>{"-a", "a-", "A", "a_b", "a.b", "a b", std::string(64, 'a')}) {
+    for (const std::string& yaml : files_with(name))
+      EXPECT_THAT(error_of(yaml), HasSubstr("valid in DNS, of at most 63 lower-case")) << yaml;
+  }
+}
+
 TEST(ServicesFiles, RefusalsNameThePlaceAndTheCause) {
   EXPECT_EQ(error_of("services:\n  - name: web\n    instances: 2\n"),
             "s.yaml:2:5: 'web' has nothing to run; expected image, command, or both");
   for (const auto& [yaml, cause] : std::vector<std::pair<std::string, std::string>>{
            {web("instance: 2"), "did you mean 'instances'?"},
-           {"services: [{name: Web, image: x}]", "expected lower-case letters"},
+           {web("ports: [{name: a, port: 1}, {name: a, port: 2}]"), "two ports have the name 'a'"},
            {web("") + "\njobs: [{name: web, image: x}]", "two services or jobs have the name"},
            {web("replicas: 2"), "expected the key instances"},
            {web("resources: 'cpu:1'"), "expected 'cpus'"},
