@@ -82,6 +82,7 @@ class ImageBuilder final : public MasterStateHandler {
     shows_preemption_ = shows_preemption_ || (task.priority == 0 && !task.asked_other_priority);
     ImageAgent* const agent = find_agent(task.agent);
     if (agent == nullptr || !task.live()) return;
+    ++into_.task_count;
     const std::string role = role_of(task.resources);
     const FrameworkId framework = framework_of(task.framework, role);
     Resources resources = take_resources(task.resources, *agent);

@@ -51,6 +51,9 @@ struct ClusterImage {
   services::ClusterAbilities abilities = {};
   // The limits of the acting framework's team, as the real master reports them.
   std::vector<services::QuotaLimit> team_limits = {};
+  // The number of live tasks that the caller may see, including the tasks that the image holds only
+  // as a sum of resources.
+  std::size_t task_count = 0;
 };
 
 // Builds an image from the master's endpoints. `changed` is the id of the framework that will act

@@ -102,6 +102,7 @@ Result<ClusterImage> image_of_parts(const std::string& rank, const std::string& 
 TEST(ClusterImage, SumsUpTheTasksOfOthersThatNothingCanEnd) {
   const ClusterImage image = unwrap(image_of_parts(""));
 
+  EXPECT_EQ(image.task_count, 6U);
   ASSERT_EQ(image.agents.size(), 2U);
   const RegisterAgent& agent = image.agents[1].registration;
   ASSERT_EQ(agent.tasks.size(), 1U);

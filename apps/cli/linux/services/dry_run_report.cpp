@@ -85,10 +85,8 @@ void report_losses(const planning::DomainLosses& losses, DryRunReport& to) {
 }  // namespace
 
 DryRunReport report_of(const planning::DryRun& dry_run, const planning::ClusterImage& cluster) {
-  std::size_t tasks = 0;
-  for (const planning::ImageAgent& agent : cluster.agents) tasks += agent.registration.tasks.size();
   DryRunReport report{.text = "Simulated on " + counted(cluster.agents.size(), "agent") + " with " +
-                              counted(tasks, "task") + ".\n"};
+                              counted(cluster.task_count, "task") + ".\n"};
   report_fit(dry_run, cluster.hides_victims, report);
   report_victims(dry_run.victims, report);
   report_losses(dry_run.losses, report);
