@@ -271,14 +271,19 @@ class Choice(NamespaceCase):
         class NotFound(http.server.BaseHTTPRequestHandler):
             def do_GET(self) -> None:
                 self.send_response_only(404)
+                self.send_header("Content-Type", content_type)
                 self.send_header("Content-Length", "0")
                 self.end_headers()
 
+        content_type = "text/plain"
         server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), NotFound))
         threading.Thread(target=server.serve_forever).start()
         self.addCleanup(server.shutdown)
         self.masters = f"127.0.0.1:{server.server_port}"
         self.assertIn("does not support namespaces", self.meseta("ps", status=2))
+        content_type = "text/html"
+        self.assertIn("an HTML page, which a master never does", self.meseta("ps", status=2))
+        content_type = "text/plain"
         del self.variables["MESETA_NAMESPACE"]
         self.start("up", self.file(service()))
         self.until(lambda: re.search(r"\(folder\) +web", self.meseta("ps", "--master", self.masters, status=None)))

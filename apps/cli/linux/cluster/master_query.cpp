@@ -80,11 +80,14 @@ bool has_accounts(const HttpResponse& answer) {
   return HttpRequest{.headers = answer.headers}.header("WWW-Authenticate") == accounts::kChallenge;
 }
 
+bool is_html(const HttpResponse& answer) {
+  return HttpRequest{.headers = answer.headers}.header("Content-Type").starts_with("text/html");
+}
+
 std::string refusal_in(const HttpResponse& answer) {
   // A master reports its errors as plain text, so an HTML page comes from another server or from a
   // proxy.
-  const HttpRequest fields{.headers = answer.headers};
-  if (fields.header("Content-Type").starts_with("text/html")) {
+  if (is_html(answer)) {
     return "the server responded with status " + std::to_string(answer.status) +
            " and an HTML page, which a master never does; check --master and any proxy";
   }
@@ -258,6 +261,7 @@ Result<std::unique_ptr<RecordStream>> MasterQuery::open_stream(const HttpRequest
 Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, bool patient) {
   const Duration timeout = finder_->options().timeout;
   status_ = 0;
+  refused_with_html_ = false;
   for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
     const Duration left = std::max(timeout - watch.elapsed(), std::min(timeout, kLeaderSearchMin));
     const auto leader = leader_.empty() ? finder_->leader(left) : std::exchange(leader_, "");
@@ -269,7 +273,10 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
       auto answer = attempt(client());
       if (answer && answer->status != 503) {
         status_ = static_cast<int>(answer->status);
-        if (answer->status / 100 != 2) return refuse(refusal_in(*answer));
+        if (answer->status / 100 != 2) {
+          refused_with_html_ = is_html(*answer);
+          return refuse(refusal_in(*answer));
+        }
         remember_masters(login_, *answer);
         body_ = std::move(answer->body);
         return {};

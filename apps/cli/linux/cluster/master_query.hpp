@@ -74,6 +74,8 @@ class MasterQuery {
   [[nodiscard]] Result<Json> fetch(const HttpRequest& request);
   // Returns the HTTP status of the latest request, or 0 if no leader answered that request.
   [[nodiscard]] int status() const { return status_; }
+  // Returns true if the latest request was refused with an HTML page, which a master never sends.
+  [[nodiscard]] bool refused_with_html() const { return refused_with_html_; }
   // Returns the body of the latest successful response.
   [[nodiscard]] const std::string& body() const { return body_; }
   // Subscribes to the event stream of the operator API, in JSON. `with_state` requests the whole
@@ -125,6 +127,7 @@ class MasterQuery {
   std::string leader_;
   std::string body_;
   int status_ = 0;
+  bool refused_with_html_ = false;
   bool lacks_summary_ = false;
   simdjson::dom::parser parser_;
   std::string agent_path_;

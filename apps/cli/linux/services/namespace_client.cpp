@@ -61,10 +61,12 @@ ErrorOr<Json> NamespaceClient::ask(HttpRequest request, const std::string& last)
     const bool missing = master_.status() == 404;
     unknown_ = missing && api::classify_error(answer.error().message) == ErrorKind::NotFound;
     if (!missing || unknown_) return answer;
+    if (master_.refused_with_html())
+      return refuse_as(ErrorKind::Unsupported, answer.error().message);
     return refuse_as(ErrorKind::Unsupported,
                      "the server at " + master_.finder()->display_text() +
-                         " does not support namespaces; check --master, or with Mesos or an "
-                         "earlier Meseta release, use a state folder");
+                         " does not support namespaces; check --master, and use --state-dir "
+                         "instead of a namespace if it is Mesos or an earlier Meseta release");
   }
 }
 
