@@ -104,15 +104,15 @@ class SupplyFinder {
     return cluster_.free_slots(agent).value_or(kAnyNumberOfTasks);
   }
 
-  void add_resources(const Selection& agents, const std::string& whom) {
+  void add_resources(const Selection& agents, const std::string& name_suffix) {
     largest_.for_each([&](const ResourceName& name, Quantity /*amount*/) {
       add(
-          agents, std::string(name.view()) + whom,
+          agents, std::string(name.view()) + name_suffix,
           [&](std::uint32_t shape) { return needs_[shape].get(name).milli; },
           [&](std::uint32_t agent) { return free_[agent].get(name).milli; });
     });
     add(
-        agents, "capacity" + whom, [](std::uint32_t) { return 1; },
+        agents, "capacity" + name_suffix, [](std::uint32_t) { return 1; },
         [&](std::uint32_t agent) { return slots(agent); });
   }
 

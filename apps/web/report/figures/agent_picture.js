@@ -10,7 +10,7 @@ const SIZES = [96, 72, 56, 44, 34, 26, 20, 15, 12, 9, 7, 6, 5, 4, 3];  // The po
 const HEIGHT = 480;  // The boxes get the largest size that fits this height.
 const HEADING = 24;
 const LETTER = 6.6;
-const FATES = {stays: 'Stays', goes: 'Goes', comes: 'New'};
+const FATES = {stays: 'Kept', goes: 'Removed', comes: 'New'};
 const ABSENT = {before: 'comes', after: 'goes'};
 
 const present = (agents, side) => agents.filter(agent => agent.fate !== ABSENT[side]);

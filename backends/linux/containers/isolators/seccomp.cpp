@@ -98,13 +98,13 @@ bool has_capability(std::uint64_t set, const std::string& name) {
          cap_from_name(name.c_str(), &capability) == 0 && (set >> capability & 1U) != 0;
 }
 
-// Returns true if the condition `{"caps": [...], "arches": [...]}` in `whom` holds: the task has
-// all of `caps`, and this machine's architecture is one of `arches`.
-bool condition_holds(const JsonValue& whom, std::uint64_t capabilities) {
-  if (const JsonValue* const arches = whom.find("arches")) {
+// Returns true if `condition`, which has the form `{"caps": [...], "arches": [...]}`, holds: the
+// task has all of `caps`, and this machine's architecture is one of `arches`.
+bool condition_holds(const JsonValue& condition, std::uint64_t capabilities) {
+  if (const JsonValue* const arches = condition.find("arches")) {
     if (!arches->items.empty() && !has_item(*arches, kArchitecture)) return false;
   }
-  const JsonValue* const names = whom.find("caps");
+  const JsonValue* const names = condition.find("caps");
   return names == nullptr || std::all_of(names->items.begin(), names->items.end(), [&](auto& name) {
            return has_capability(capabilities, name.text);
          });
