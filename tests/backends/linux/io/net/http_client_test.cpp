@@ -70,7 +70,8 @@ TEST_F(HttpClientTest, AnAnswerAboveTheLimitHasItsOwnKind) {
 TEST_F(HttpClientTest, TheNextAddressIsTriedAfterATimeout) {
   Duration timeout = milliseconds(50);
   auto answer = ask(hung_address_ + "," + good_address_, timeout);
-  while (!answer && timeout < seconds(20)) {  // The machine is busy.
+  // On a busy machine, a short timeout can pass before either server has received the request.
+  while ((!answer || unanswered_.empty()) && timeout < seconds(20)) {
     timeout = timeout * 2;
     answer = ask(hung_address_ + "," + good_address_, timeout);
   }
