@@ -208,7 +208,7 @@ class Simulated(ServiceCase):
     def test_check_finds_a_file_that_cannot_be_updated(self) -> None:
         self.meseta("check", "scenarios/services.yaml", "--seeds", "1..5", "--out", str(self.folder))
         stuck = self.file(service(instances=3, spread={"by": "rack", "max": 1}))
-        told = self.meseta("check", stuck, "--seeds", "1", "--faults", "none", "--out", str(self.folder), status=3)
+        told = self.meseta("check", stuck, "--seeds", "1", "--faults", "none", "--fail-fast", "--out", str(self.folder), status=3)
         self.assertIn("already has as many instances as spread allows", told)
 
 
