@@ -271,6 +271,17 @@ class ThisProject(unittest.TestCase):
                      "conformance.master_acls", "conformance.rate_limiting", "conformance.reconciliation", "conformance.agent_tasks"):
             self.assertIsNone(groups.group_of(groups.ROOT, test, scripts[test]), test)
 
+    def test_the_usual_tests_ask_only_for_programs_that_the_usual_setup_provides(self) -> None:
+        """A run of the tests cannot show this on a machine where `./dev setup --all` has ever run."""
+        # These programs are in iproute2 and procps, which the setup installs, or in packages that Debian requires.
+        provided = {'"ip"', '"tc"', '"sysctl"', '"script"', '"mkfs.ext4"'}
+        usual = [script for test, script in groups.scripts_by_test(groups.ROOT).items() if not groups.group_of(groups.ROOT, test, script)]
+        asked = {(script, program) for script in groups.with_imports(groups.ROOT, usual)
+                 for arguments in re.findall(r"(?<!def )\b(?:need|missing|enter_own_network)\(([^)]*)\)", self.tree.code(script))
+                 for program in re.findall(r'"[^"]+"|\b[A-Z_]{2,}\b', arguments)}
+        self.assertTrue(asked)
+        self.assertEqual({(script, program) for script, program in asked if program not in provided}, set())
+
     def test_a_check_depends_on_what_it_uses_and_not_on_the_tests_of_others(self) -> None:
         self.assertEqual(self.reading("engine/master/dispatch.cpp"), {check.name for check in self.table})
         self.assertEqual(self.reading("tests/clients/store_etcd_test.py"), {"stores"})

@@ -37,9 +37,10 @@ GROUPS = (
     Group("stores", "ZooKeeper and etcd", "bench.stores bench.set_up", "store_servers"),
     Group("docker", "Docker and images", "clients.docker* clients.default_container clients.download_room clients.downloads "
           "clients.images* clients.named_volumes clients.passing_errors clients.pull_choice clients.secrets conformance.health_check",
-          "docker_engine"),
+          "compose_case docker_engine"),
     Group("labs", "labs of several machines", "bench.dead_machine bench.traffic clients.cni clients.data_moves clients.manual_services "
-          "clients.port_mapping clients.set_up clients.traffic_tools clients.up_handover", "cni_test routed_machines"),
+          "clients.port_mapping clients.set_up clients.traffic_tools clients.up_handover conformance.port_mapping",
+          "cni_test routed_machines"),
     Group("programs", "other programs, such as PostgreSQL and Prometheus", "clients.archive clients.database clients.disk "
           "clients.fetch_schemes clients.full_disk clients.manual_frameworks clients.operating clients.postgres_data "
           "clients.prometheus clients.service_metrics clients.shop clients.sweep clients.volume_plugins"),
