@@ -12,7 +12,7 @@ int print_completion(const Flags& flags) {
   const std::string& shell = flags.argument();
   if (shell == "bash") return print_out(bash_completion(commands()), Met);
   if (shell == "zsh") return print_out(zsh_completion(commands()), Met);
-  return bad_input(invalid_value("completion", shell, "bash or zsh").value().message);
+  return bad_input(invalid_value("completion", shell, "bash or zsh").error().message);
 }
 
 }  // namespace

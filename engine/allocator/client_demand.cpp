@@ -34,7 +34,7 @@ Result<void> ClientDemand::set(const RoleDemand& demand, TextMatchers& matchers)
       continue;
     }
     auto constraints = compile_shape(demand, i, matchers);
-    if (!constraints) return tl::unexpected(std::move(constraints.error()));
+    if (!constraints) return std::unexpected(std::move(constraints.error()));
     entry.constraints = *std::move(constraints);
   }
   clear();

@@ -4,14 +4,6 @@
 
 namespace meseta {
 
-namespace {
-
-bool contains(std::span<const Text> roles, const Text& role) {
-  return std::find(roles.begin(), roles.end(), role) != roles.end();
-}
-
-}  // namespace
-
 ClientSlot Allocator::State::client_made(std::uint32_t framework, const Text& role) {
   if (const auto found = find_client(frameworks[framework], role)) return *found;
   const ClientSlot slot = clients.make({.framework = framework, .role = role});
@@ -85,8 +77,8 @@ void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscri
   for (const ClientSlot client : frameworks[slot].clients) {
     Client& record = clients[client];
     const bool was_suppressed = record.subscribed && record.suppressed;
-    record.subscribed = contains(subscription.roles, record.role);
-    record.suppressed = contains(subscription.suppressed, record.role);
+    record.subscribed = std::ranges::contains(subscription.roles, record.role);
+    record.suppressed = std::ranges::contains(subscription.suppressed, record.role);
     // Removing a role from the suppressed roles has the same effects as revive(), as in Mesos.
     const bool revived = was_suppressed && record.subscribed && !record.suppressed;
     any_revived = any_revived || revived;
@@ -166,7 +158,7 @@ void Allocator::suppress(FrameworkId framework, std::span<const Text> roles) {
   State& state = *state_;
   for (const ClientSlot client : state.frameworks[state.framework_slot(framework)].clients) {
     State::Client& record = state.clients[client];
-    if (!roles.empty() && !contains(roles, record.role)) continue;
+    if (!roles.empty() && !std::ranges::contains(roles, record.role)) continue;
     record.suppressed = true;
     state.refresh_client(client);
   }
@@ -177,7 +169,7 @@ void Allocator::revive(FrameworkId framework, std::span<const Text> roles) {
   const std::uint32_t slot = state.framework_slot(framework);
   for (const ClientSlot client : state.frameworks[slot].clients) {
     State::Client& record = state.clients[client];
-    if (!roles.empty() && !contains(roles, record.role)) continue;
+    if (!roles.empty() && !std::ranges::contains(roles, record.role)) continue;
     record.suppressed = false;
     state.refresh_client(client);
     state.filters.drop_client(client);

@@ -20,8 +20,8 @@ using Amounts = std::vector<Quantities::Amount>;
 constexpr std::string_view kGuarantees = "guarantees";
 constexpr std::string_view kLimits = "limits";
 
-tl::unexpected<Refusal> refuse_quota(const Text& role, std::string_view field,
-                                     const std::string& why) {
+std::unexpected<Refusal> refuse_quota(const Text& role, std::string_view field,
+                                      const std::string& why) {
   return refuse("quota of role " + quote_input(role.view()) + ", " + std::string(field) + ": " +
                 why);
 }
@@ -254,7 +254,7 @@ Result<std::vector<Quota>> checked(const Quotas& quotas, const std::vector<Quota
     if (!quota) return refuse(std::move(quota.error().message));
     if (!given.forced) {
       auto valid = check_limits(quotas, config.role, quota->limits);
-      if (!valid) return tl::unexpected(std::move(valid.error()));
+      if (!valid) return std::unexpected(std::move(valid.error()));
     }
     sums.set(config.role, *quota);
     wanted.push_back(*std::move(quota));
@@ -270,7 +270,7 @@ Result<std::vector<Quota>> checked(const Quotas& quotas, const std::vector<Quota
   if (valid && !given.forced && given.capacity != nullptr) {
     valid = check_capacity(quotas, sums.all(), *given.capacity, blame(Text()));
   }
-  if (!valid) return tl::unexpected(std::move(valid.error()));
+  if (!valid) return std::unexpected(std::move(valid.error()));
   return wanted;
 }
 
@@ -279,7 +279,7 @@ Result<std::vector<Quota>> checked(const Quotas& quotas, const std::vector<Quota
 Result<void> check(const Quotas& quotas, const std::vector<QuotaConfig>& configs,
                    const QuotaCheck& given) {
   if (auto wanted = checked(quotas, configs, given); !wanted) {
-    return tl::unexpected(std::move(wanted.error()));
+    return std::unexpected(std::move(wanted.error()));
   }
   return {};
 }
@@ -287,7 +287,7 @@ Result<void> check(const Quotas& quotas, const std::vector<QuotaConfig>& configs
 Result<void> configure(Quotas& quotas, const std::vector<QuotaConfig>& configs,
                        const QuotaCheck& given) {
   auto wanted = checked(quotas, configs, given);
-  if (!wanted) return tl::unexpected(std::move(wanted.error()));
+  if (!wanted) return std::unexpected(std::move(wanted.error()));
   // Remove the old quotas of all these roles first. Otherwise an intermediate mix of old and new
   // quotas could have a sum above kQuantityMax.
   for (const QuotaConfig& config : configs) quotas.set(config.role, {});

@@ -30,7 +30,7 @@ class AclsReader {
 
  private:
   void refuse_at(const JsonValue& json, const std::string& field, const std::string& what) {
-    if (!problem_) problem_ = TextCursor::refuse_at(json.column, field + ": " + what).value();
+    if (!problem_) problem_ = TextCursor::refuse_at(json.column, field + ": " + what).error();
   }
   bool expect(const JsonValue& json, Kind kind, const std::string& field, const char* form) {
     if (json.kind != kind) refuse_at(json, field, "expected " + std::string(form));
@@ -173,7 +173,7 @@ Result<Acls> parse_acls_json(std::string_view text) {
   TRY(json);
   AclsReader reader;
   Acls acls = reader.read(*json);
-  if (reader.problem()) return tl::unexpected(*reader.problem());
+  if (reader.problem()) return std::unexpected(*reader.problem());
   return acls;
 }
 

@@ -6,8 +6,6 @@
 // changes no behavior. Refusal itself has no kind, because modules depend on its memory layout.
 //
 // ErrorOr<T> and Result<T> convert to each other, and the conversion to Result loses the kind.
-// tl::expected converts by overwriting a default-constructed T. So T must be default-constructible,
-// and a default-constructed T must own no memory or other resources.
 #pragma once
 
 #include <cstdint>
@@ -43,10 +41,10 @@ struct Error : Refusal {
 };
 
 template <class T>
-using ErrorOr = tl::expected<T, Error>;
+using ErrorOr = std::expected<T, Error>;
 
-inline tl::unexpected<Error> refuse_as(ErrorKind kind, std::string message) {
-  return tl::unexpected<Error>(Error({std::move(message)}, kind));
+inline std::unexpected<Error> refuse_as(ErrorKind kind, std::string message) {
+  return std::unexpected<Error>(Error({std::move(message)}, kind));
 }
 
 template <class T>

@@ -5,8 +5,8 @@
 // fails a CHECK.
 #pragma once
 
+#include <expected>
 #include <string>
-#include <tl/expected.hpp>
 #include <utility>
 
 namespace meseta {
@@ -20,10 +20,10 @@ struct Refusal {
 };
 
 template <class T>
-using Result = tl::expected<T, Refusal>;
+using Result = std::expected<T, Refusal>;
 
-inline tl::unexpected<Refusal> refuse(std::string message) {
-  return tl::unexpected<Refusal>(Refusal{std::move(message)});
+inline std::unexpected<Refusal> refuse(std::string message) {
+  return std::unexpected<Refusal>(Refusal{std::move(message)});
 }
 
 }  // namespace meseta

@@ -92,7 +92,7 @@ class Text {
   [[nodiscard]] std::size_t small_size() const { return (word_ & 0xffU) >> 1U; }
   // For a short text, returns a number that sorts like the text. The number has the text's bytes in
   // its high bytes, followed by the text's size.
-  [[nodiscard]] std::uint64_t small_order() const { return std::rotl(__builtin_bswap64(word_), 8); }
+  [[nodiscard]] std::uint64_t small_order() const { return std::rotl(std::byteswap(word_), 8); }
   static void release(Node* node);
 
   std::uint64_t word_ = 0;

@@ -7,8 +7,8 @@
 
 #include "engine/base/result.hpp"
 
-#define TRY(...)                                                      \
-  do {                                                                \
-    const auto& result_of_try = (__VA_ARGS__);                        \
-    if (!result_of_try) return tl::unexpected(result_of_try.error()); \
+#define TRY(...)                                                       \
+  do {                                                                 \
+    const auto& result_of_try = (__VA_ARGS__);                         \
+    if (!result_of_try) return std::unexpected(result_of_try.error()); \
   } while (false)

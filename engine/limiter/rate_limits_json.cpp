@@ -26,7 +26,7 @@ class RateLimitsReader {
   void refuse_at(const JsonValue& json, const std::string& field, const std::string& what) {
     if (problem_) return;
     problem_ =
-        TextCursor::refuse_at(json.column, field.empty() ? what : field + ": " + what).value();
+        TextCursor::refuse_at(json.column, field.empty() ? what : field + ": " + what).error();
   }
 
   // Returns true if `json` is an object that has only `known` fields, and records an error
@@ -138,7 +138,7 @@ Result<RateLimits> parse_rate_limits_json(std::string_view text) {
   TRY(json);
   RateLimitsReader reader;
   RateLimits limits = reader.read(*json);
-  if (reader.problem()) return tl::unexpected(*reader.problem());
+  if (reader.problem()) return std::unexpected(*reader.problem());
   TRY(validate(limits));
   return limits;
 }

@@ -38,11 +38,11 @@ Reserver reserver_of_bundle(const State& m, const Bundle& bundle) {
 Result<Conversion> checked_conversion(State& m, const Bundle& bundle, const Operation& operation) {
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   if (auto valid = validate_operation_id(m, bundle.framework, operation.id); !valid) {
-    return tl::unexpected(std::move(valid.error()));
+    return std::unexpected(std::move(valid.error()));
   }
   const Subject subject = subject_of(framework.info->principal);
   if (auto allowed = authorize_operation(m.authorizer, subject, operation); !allowed) {
-    return tl::unexpected(std::move(allowed.error()));
+    return std::unexpected(std::move(allowed.error()));
   }
   auto conversion =
       conversion_of(operation, operation_caller_of(framework, bundle.role),

@@ -42,7 +42,7 @@ Check each_entry(std::string_view field, const Resources& resources, EntryCheck&
 Result<Resource> with_assigned_cards(const Resource& entry, const Resources& held) {
   if (!entry.name.is(KnownName::Gpus)) return entry;
   auto assigned = Resources(entry).assign_cards(held);
-  if (!assigned) return tl::unexpected(std::move(assigned.error()));
+  if (!assigned) return std::unexpected(std::move(assigned.error()));
   return assigned->list().front();
 }
 
@@ -167,7 +167,7 @@ Result<Conversion> convert(const Operation::Reserve& wanted, const OperationCall
     fine = each_entry("reserve.resources", wanted.resources,
                       [&](const Resource& entry) { return may_reserve(entry, by); });
   }
-  if (!fine) return tl::unexpected(std::move(fine.error()));
+  if (!fine) return std::unexpected(std::move(fine.error()));
   if (wanted.source.empty()) {
     return convert_each("reserve.resources", wanted.resources, on.held, without_last_reservation,
                         [](const Resource& entry, const Resource& given) {
@@ -177,7 +177,7 @@ Result<Conversion> convert(const Operation::Reserve& wanted, const OperationCall
   fine = valid_field("reserve.source", wanted.source);
   if (fine) fine = each_entry("reserve.source", wanted.source, check_no_volume);
   if (fine) fine = check_replacement(wanted);
-  if (!fine) return tl::unexpected(std::move(fine.error()));
+  if (!fine) return std::unexpected(std::move(fine.error()));
   const Ref<ReservationStack> stack = wanted.resources.list().front().reservations;
   return convert_each(
       "reserve.source", wanted.source, on.held, [](const Resource& entry) { return entry; },
@@ -193,7 +193,7 @@ Result<Conversion> convert(const Operation::Unreserve& wanted, const OperationCa
       return check_no_volume(entry);
     });
   }
-  if (!fine) return tl::unexpected(std::move(fine.error()));
+  if (!fine) return std::unexpected(std::move(fine.error()));
   return convert_each(
       "unreserve.resources", wanted.resources, on.held, [](const Resource& entry) { return entry; },
       [](const Resource&, const Resource& given) { return without_last_reservation(given); });
@@ -237,7 +237,7 @@ Result<Conversion> convert(const Operation::Create& wanted, const OperationCalle
     fine = each_entry("create.volumes", wanted.volumes,
                       [&](const Resource& entry) { return may_create(entry, by, on); });
   }
-  if (!fine) return tl::unexpected(std::move(fine.error()));
+  if (!fine) return std::unexpected(std::move(fine.error()));
   Conversion conversion{.from = {}, .to = wanted.volumes};
   wanted.volumes.for_each(
       [&](const Resource& entry) { conversion.from.add(without_volume(entry)); });
@@ -248,7 +248,7 @@ Result<Conversion> convert(const Operation::Destroy& wanted, const OperationCall
                            const OperationTarget&) {
   Check fine = valid_field("destroy.volumes", wanted.volumes);
   if (fine) fine = each_entry("destroy.volumes", wanted.volumes, is_volume_listed_once);
-  if (!fine) return tl::unexpected(std::move(fine.error()));
+  if (!fine) return std::unexpected(std::move(fine.error()));
   Conversion conversion{.from = wanted.volumes, .to = {}};
   wanted.volumes.for_each([&](const Resource& entry) { conversion.to.add(without_volume(entry)); });
   return conversion;
@@ -273,7 +273,7 @@ Result<Conversion> convert(const Operation::GrowVolume& wanted, const OperationC
                            const OperationTarget&) {
   Check fine = check_resizable("grow_volume.volume", wanted.volume);
   if (fine) fine = valid_field("grow_volume.addition", wanted.addition);
-  if (!fine) return tl::unexpected(std::move(fine.error()));
+  if (!fine) return std::unexpected(std::move(fine.error()));
   const Resource volume = wanted.volume.list().front();
   const Resource addition = wanted.addition.list().front();
   if (wanted.addition.entries() != 1 || addition.compare_identity(without_volume(volume)) != 0) {
@@ -293,7 +293,7 @@ Result<Conversion> convert(const Operation::GrowVolume& wanted, const OperationC
 Result<Conversion> convert(const Operation::ShrinkVolume& wanted, const OperationCaller&,
                            const OperationTarget&) {
   if (auto fine = check_resizable("shrink_volume.volume", wanted.volume); !fine) {
-    return tl::unexpected(std::move(fine.error()));
+    return std::unexpected(std::move(fine.error()));
   }
   Resource volume = wanted.volume.list().front();
   if (wanted.subtract <= Quantity{} || wanted.subtract >= volume.scalar) {

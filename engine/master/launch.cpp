@@ -103,7 +103,7 @@ Result<Resources> subtract_executor(const State& m, const Bundle& bundle,
                   "' differs from the executor with this id on the agent; expected the same");
   }
   if (auto valid = validate_executor(m.options, executor); !valid) {
-    return tl::unexpected(std::move(valid.error()));
+    return std::unexpected(std::move(valid.error()));
   }
   if (!bundle.remainder.contains(executor.resources)) {
     return refuse("Executor uses " + to_string(executor.resources) + " but only " +
@@ -155,7 +155,7 @@ void record_launch(State& m, Bundle& bundle, Ref<TaskInfo> task, Time now) {
 // with its defaults filled in, or the first error.
 Result<Ref<TaskInfo>> checked_launch(const State& m, Bundle& bundle, const Ref<TaskInfo>& wanted) {
   if (auto valid = validate_alone(m, bundle, *wanted); !valid) {
-    return tl::unexpected(std::move(valid.error()));
+    return std::unexpected(std::move(valid.error()));
   }
   TRY(check_payload_limit(m, bundle, payload_bytes(*wanted)));
   if (!wanted->executor) {
@@ -218,10 +218,10 @@ Result<void> validate_alone(const State& m, Bundle& bundle, const Operation::Lau
 // executor and group filled in, or the first error.
 Result<Tasks> checked_launch(const State& m, Bundle& bundle, const Operation::LaunchGroup& group) {
   if (auto valid = validate_alone(m, bundle, group); !valid) {
-    return tl::unexpected(std::move(valid.error()));
+    return std::unexpected(std::move(valid.error()));
   }
   auto left = subtract_executor(m, bundle, *group.executor);
-  if (!left) return tl::unexpected(std::move(left.error()));
+  if (!left) return std::unexpected(std::move(left.error()));
   Bundle trial = bundle;
   trial.remainder = *std::move(left);
   TaskGroup names;

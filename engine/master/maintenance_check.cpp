@@ -91,7 +91,7 @@ Result<std::vector<NamedMachine>> check_machines(const std::vector<Machine>& mac
   named.reserve(machines.size());
   for (std::size_t i = 0; i < machines.size(); ++i) {
     auto machine = check_machine(machines[i], at(field, i), options);
-    if (!machine) return tl::unexpected(std::move(machine.error()));
+    if (!machine) return std::unexpected(std::move(machine.error()));
     named.push_back({*std::move(machine), at(field, i)});
   }
   return named;
@@ -110,8 +110,8 @@ template <class Fault>
 Result<std::vector<Machine>> check_transition(const std::vector<Machine>& machines,
                                               const MasterOptions& options, Fault fault) {
   auto named = check_machines(machines, "machines", options);
-  if (!named) return tl::unexpected(std::move(named.error()));
-  if (auto valid = check_distinct(*named); !valid) return tl::unexpected(std::move(valid.error()));
+  if (!named) return std::unexpected(std::move(named.error()));
+  if (auto valid = check_distinct(*named); !valid) return std::unexpected(std::move(valid.error()));
   for (const NamedMachine& one : *named) {
     const char* const why = fault(one.machine);
     if (why != nullptr) return refuse(one.field + ": " + name_of(one.machine) + " " + why);
@@ -134,9 +134,9 @@ Result<MaintenanceScheduled> check(const UpdateMaintenance& call, const Maintena
     const MaintenanceWindow& window = call.windows[i];
     const std::string field = at("windows", i);
     auto named = check_machines(window.machines, field + ".machines", options);
-    if (!named) return tl::unexpected(std::move(named.error()));
+    if (!named) return std::unexpected(std::move(named.error()));
     auto valid = check_unavailability(window.unavailability, field + ".unavailability");
-    if (!valid) return tl::unexpected(std::move(valid.error()));
+    if (!valid) return std::unexpected(std::move(valid.error()));
     all.insert(all.end(), named->begin(), named->end());
     if (all.size() > options.maintenance_machines_max) {
       return refuse("windows: too many machines in all; at most " +
@@ -144,7 +144,7 @@ Result<MaintenanceScheduled> check(const UpdateMaintenance& call, const Maintena
     }
     record.windows.push_back({machines_of(*named), window.unavailability});
   }
-  if (auto valid = check_distinct(all); !valid) return tl::unexpected(std::move(valid.error()));
+  if (auto valid = check_distinct(all); !valid) return std::unexpected(std::move(valid.error()));
   std::set<Machine> scheduled;
   for (const NamedMachine& one : all) scheduled.insert(one.machine);
   for (const Machine& machine : plan.down()) {
@@ -162,7 +162,7 @@ Result<MachinesDown> check(const StartMaintenance& call, const MaintenancePlan& 
         if (!plan.scheduled().contains(machine)) return "is not in the maintenance schedule";
         return plan.down().contains(machine) ? "is already down for maintenance" : nullptr;
       });
-  if (!machines) return tl::unexpected(std::move(machines.error()));
+  if (!machines) return std::unexpected(std::move(machines.error()));
   return MachinesDown{*std::move(machines)};
 }
 
@@ -172,7 +172,7 @@ Result<MachinesUp> check(const StopMaintenance& call, const MaintenancePlan& pla
       check_transition(call.machines, options, [&](const Machine& machine) -> const char* {
         return plan.down().contains(machine) ? nullptr : "is not down for maintenance";
       });
-  if (!machines) return tl::unexpected(std::move(machines.error()));
+  if (!machines) return std::unexpected(std::move(machines.error()));
   return MachinesUp{*std::move(machines)};
 }
 

@@ -27,7 +27,7 @@ class ResourceReader {
 
  private:
   void refuse_at(const JsonValue& json, const std::string& what) {
-    if (!problem_) problem_ = TextCursor::refuse_at(json.column, what).value();
+    if (!problem_) problem_ = TextCursor::refuse_at(json.column, what).error();
   }
 
   // Returns true if the value is an object whose fields are all listed in `known`. Otherwise
@@ -364,7 +364,7 @@ Result<Resources> parse_resources_json(std::string_view text, std::string_view d
   std::vector<Resource> entries;
   for (const JsonValue& item : json->items) {
     entries.push_back(reader.read(item));
-    if (reader.problem()) return tl::unexpected(*reader.problem());
+    if (reader.problem()) return std::unexpected(*reader.problem());
   }
   auto resources = Resources::validated(entries);
   if (!resources) return at_column(json->column, resources.error());

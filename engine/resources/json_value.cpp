@@ -62,11 +62,11 @@ class Reader {
   }
 
  private:
-  tl::unexpected<Refusal> fail(JsonFault::Kind kind, std::size_t column, std::string what) {
+  std::unexpected<Refusal> fail(JsonFault::Kind kind, std::size_t column, std::string what) {
     error_ = {kind, column, std::move(what)};
     return TextCursor::refuse_at(column, error_.what);
   }
-  tl::unexpected<Refusal> fail_here(std::string what) {
+  std::unexpected<Refusal> fail_here(std::string what) {
     return fail(JsonFault::Kind::Syntax, cursor_.column(), std::move(what));
   }
 

@@ -22,7 +22,7 @@ Result<Quantity> parse_quantity(std::string_view text) {
   const Refusal too_large{quote_input(text) + " is too large; at most " + to_string(kQuantityMax)};
   // The number of digits before the decimal point once the value is multiplied by 1000.
   const std::int64_t whole_digits = decimal->point + 3;
-  if (whole_digits > 17) return tl::unexpected(too_large);
+  if (whole_digits > 17) return std::unexpected(too_large);
   std::int64_t milli = 0;
   for (std::int64_t i = 0; i < whole_digits; ++i) {
     const auto at = static_cast<std::size_t>(i);
@@ -35,7 +35,7 @@ Result<Quantity> parse_quantity(std::string_view text) {
   if (milli == 0) {
     return refuse(quote_input(text) + " is too small; at least 0.001");
   }
-  if (milli > kQuantityMax.milli) return tl::unexpected(too_large);
+  if (milli > kQuantityMax.milli) return std::unexpected(too_large);
   return Quantity{milli};
 }
 

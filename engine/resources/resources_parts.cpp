@@ -204,7 +204,7 @@ Result<Resources> Resources::with_whole_cards() const {
     }
     result.add(named);
   });
-  if (refusal) return tl::unexpected(*refusal);
+  if (refusal) return std::unexpected(*refusal);
   return result;
 }
 
@@ -227,7 +227,7 @@ Result<Resources> Resources::assign_cards(const Resources& from) const {
     }
     result.add(named);
   });
-  if (refusal) return tl::unexpected(*refusal);
+  if (refusal) return std::unexpected(*refusal);
   return result;
 }
 

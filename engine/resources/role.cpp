@@ -9,7 +9,7 @@ namespace meseta {
 
 namespace {
 
-tl::unexpected<Refusal> refuse_role(std::string_view role, const std::string& why) {
+std::unexpected<Refusal> refuse_role(std::string_view role, const std::string& why) {
   return refuse("role " + quote_input(role) + " " + why);
 }
 

@@ -67,11 +67,11 @@ class TextCursor {
 
   // These functions create an error whose message names the cursor's current column, or the given
   // `column`.
-  [[nodiscard]] tl::unexpected<Refusal> refuse_here(const std::string& what) const {
+  [[nodiscard]] std::unexpected<Refusal> refuse_here(const std::string& what) const {
     return refuse_at(column(), what);
   }
-  [[nodiscard]] static tl::unexpected<Refusal> refuse_at(std::size_t column,
-                                                         const std::string& what) {
+  [[nodiscard]] static std::unexpected<Refusal> refuse_at(std::size_t column,
+                                                          const std::string& what) {
     return refuse("column " + std::to_string(column) + ": " + what);
   }
 

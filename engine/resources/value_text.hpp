@@ -31,7 +31,8 @@ template <class T>
 }
 
 // Returns the error `refusal` with the prefix `column N: ` added to its message.
-[[nodiscard]] inline tl::unexpected<Refusal> at_column(std::size_t column, const Refusal& refusal) {
+[[nodiscard]] inline std::unexpected<Refusal> at_column(std::size_t column,
+                                                        const Refusal& refusal) {
   return TextCursor::refuse_at(column, refusal.message);
 }
 

@@ -30,7 +30,7 @@ std::string arguments_field(const WireAgentCall& call) {
 template <class Part>
 Result<AgentCall> container_call(AgentCallType type, const Part& part) {
   if (!part.has_container_id()) return refuse("container_id: missing");
-  return container_path(part.container_id()).map([&](ContainerPath path) {
+  return container_path(part.container_id()).transform([&](ContainerPath path) {
     return AgentCall{.type = type, .container = std::move(path)};
   });
 }

@@ -87,7 +87,7 @@ Result<SubscribeExecutor> subscription_of(const WireExecutorCall& call) {
     const std::string index = std::to_string(read.updates.size());
     auto one = read_update(unacknowledged.status(),
                            "subscribe.unacknowledged_updates[" + index + "].status", call);
-    if (!one) return tl::unexpected(std::move(one.error()));
+    if (!one) return std::unexpected(std::move(one.error()));
     read.updates.push_back(*std::move(one));
   }
   return read;
@@ -95,7 +95,7 @@ Result<SubscribeExecutor> subscription_of(const WireExecutorCall& call) {
 
 template <class T>
 Result<decltype(ExecutorCall::content)> as_content(Result<T> read) {
-  if (!read) return tl::unexpected(std::move(read.error()));
+  if (!read) return std::unexpected(std::move(read.error()));
   return *std::move(read);
 }
 
@@ -124,7 +124,7 @@ Result<ExecutorCall> read_executor_call(std::string_view body, Encoding encoding
   WireExecutorCall call;
   TRY(parse(body, encoding, call));
   auto content = content_of(call);
-  if (!content) return tl::unexpected(std::move(content.error()));
+  if (!content) return std::unexpected(std::move(content.error()));
   return ExecutorCall{framework_id(call.framework_id().value()), Text(call.executor_id().value()),
                       *std::move(content)};
 }

@@ -9,8 +9,8 @@ std::string quoted_value(const std::string& flag, const std::string& value) {
   return flag + ": '" + value.substr(0, kQuotedMax) + (value.size() > kQuotedMax ? "...'" : "'");
 }
 
-tl::unexpected<Refusal> invalid_value(const std::string& flag, const std::string& value,
-                                      const std::string& expected) {
+std::unexpected<Refusal> invalid_value(const std::string& flag, const std::string& value,
+                                       const std::string& expected) {
   return refuse(quoted_value(flag, value) + ": expected " + expected);
 }
 

@@ -14,9 +14,9 @@ namespace meseta {
 [[nodiscard]] std::string quoted_value(const std::string& flag, const std::string& value);
 
 // Returns an error such as `--port: '70000': expected 0 to 65535`.
-[[nodiscard]] tl::unexpected<Refusal> invalid_value(const std::string& flag,
-                                                    const std::string& value,
-                                                    const std::string& expected);
+[[nodiscard]] std::unexpected<Refusal> invalid_value(const std::string& flag,
+                                                     const std::string& value,
+                                                     const std::string& expected);
 
 // Parses the whole text as an integer from `min` to `max`. Error messages begin with `flag`.
 [[nodiscard]] Result<std::uint64_t> parse_number(const std::string& flag, const std::string& text,

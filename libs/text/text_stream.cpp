@@ -63,7 +63,7 @@ bool TextStream::more() {
 Result<std::string> TextStream::rest() && {
   while (more()) {
   }
-  if (error_) return tl::unexpected(*error_);
+  if (error_) return std::unexpected(*error_);
   buffer_.resize(end_);
   buffer_.erase(0, begin_);
   auto text = unpacked(std::move(buffer_));

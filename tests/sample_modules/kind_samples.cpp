@@ -160,7 +160,7 @@ class Wrapper final : public Keeper<ContainerizerModule> {
   [[nodiscard]] Result<std::optional<Launch>> prepare(
       const NewContainer& container) const override {
     auto made = setup(container);
-    if (!made) return tl::unexpected(made.error());
+    if (!made) return std::unexpected(made.error());
     if (container.image.empty()) return std::nullopt;
     Launch launch{{get("does") == "search" ? "env" : "/usr/bin/env", "IMAGE=" + container.image},
                   *std::move(made)};
@@ -182,7 +182,9 @@ class Lender final : public ResourceEstimator, Scripted {
 
   [[nodiscard]] Result<Quantities> estimate(const AgentLoad& /*load*/) override {
     maybe_throw();
-    return parse_resources(read("file")).map([](const Resources& all) { return all.scalars(); });
+    return parse_resources(read("file")).transform([](const Resources& all) {
+      return all.scalars();
+    });
   }
 };
 

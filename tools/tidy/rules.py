@@ -121,7 +121,7 @@ ENGINE_HEADERS_BY_FILE = {
     "engine/allocator/entries.hpp": {"boost/container/small_vector.hpp"},  # Of one or two mostly.
     "engine/base/check.cpp": {"cstdio", "cstdlib"},
     "engine/base/lookup.hpp": {"boost/unordered/unordered_flat_map.hpp"},  # Offers no iteration.
-    "engine/base/result.hpp": {"tl/expected.hpp"},
+    "engine/base/result.hpp": {"expected"},
     "engine/base/utf8.hpp": {"boost/locale/utf.hpp"},  # Headers only.
 }
 
@@ -158,7 +158,7 @@ ENGINE_INSTEAD = {
     "exception": "Result<T> from engine/base/result.hpp",
     "cstdio": "engine/base/text.hpp",
     "cstdlib": "CHECK from engine/base/check.hpp",
-    "tl/expected.hpp": "Result<T> from engine/base/result.hpp",
+    "expected": "Result<T> from engine/base/result.hpp",
 }
 ENGINE_INSTEAD_DEFAULT = "pure C++, or move the work to a backend"
 

@@ -50,7 +50,7 @@ class TidyTest(unittest.TestCase):
         self.assert_clean({
             "engine/base/time.hpp": HEADER + "#include <cstdint>\n",
             "engine/base/check.cpp": "#include <cstdio>\n#include <cstdlib>\nthread_local int h;\n",
-            "engine/base/result.hpp": HEADER + "#include <tl/expected.hpp>\n",
+            "engine/base/result.hpp": HEADER + "#include <expected>\n",
             "engine/limiter/rate_limiter.cpp": '#include "engine/base/time.hpp"\n',
             "engine/master/master.cpp":
                 '#include "engine/allocator/allocator.hpp"\n#include "engine/event/event.hpp"\n'
@@ -119,7 +119,7 @@ class TidyTest(unittest.TestCase):
             ("chrono", "time.hpp"), ("thread", "event"), ("random", "choices.hpp"),
             ("unordered_map", "std::map"), ("filesystem", "event"), ("iostream", "history"),
             ("functional", "template"), ("cmath", "integers"), ("unistd.h", "backend"),
-            ("cstdio", "text.hpp"), ("tl/expected.hpp", "result.hpp"),
+            ("cstdio", "text.hpp"), ("expected", "result.hpp"),
             ("boost/container/flat_map.hpp", "pure C++"),
         ]:
             with self.subTest(header):

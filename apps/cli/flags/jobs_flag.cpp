@@ -20,7 +20,7 @@ Flag jobs_flag() {
 
 Result<unsigned> jobs_of(const Flags& flags) {
   if (const auto text = flags.get("jobs")) {
-    return parse_number("--jobs", *text, 1, kParallelJobsMax).map([](std::uint64_t number) {
+    return parse_number("--jobs", *text, 1, kParallelJobsMax).transform([](std::uint64_t number) {
       return static_cast<unsigned>(number);
     });
   }

@@ -51,7 +51,7 @@ template <class T>
   const auto given = flags.get(name);
   if (!given) return {};
   const auto json = json_of_flag(name, *given);
-  if (!json) return tl::unexpected(json.error());
+  if (!json) return std::unexpected(json.error());
   if (auto valid = check_json(*json); !valid) return valid;
   return store(*json, parse(json->text), to);
 }

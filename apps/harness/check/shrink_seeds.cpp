@@ -134,7 +134,7 @@ class SeedShrinking {
       DiskFiles files;
       auto scenario = parse_scenario(yaml_with(seed, *faults), stem(seed) + ".yaml", {}, files);
       if (!scenario) {
-        readable_ = tl::unexpected(scenario.error());
+        readable_ = std::unexpected(scenario.error());
         break;
       }
       running_[started_++] = {&search, *std::move(faults)};

@@ -66,13 +66,13 @@ class StateSource {
   [[nodiscard]] Result<std::vector<T>> each(const std::function<T(ClusterState&)>& look) {
     const auto one = [&](std::uint64_t seed) -> Result<T> {
       Result<ClusterState> cluster = state(seed);
-      if (!cluster) return tl::unexpected(cluster.error());
+      if (!cluster) return std::unexpected(cluster.error());
       const StateFacts facts = StateFacts::of(*cluster);
       T result = look(*cluster);
       result.facts = facts;
       return result;
     };
-    auto all = recorded_ ? one(0).map([](T result) { return std::vector{std::move(result)}; })
+    auto all = recorded_ ? one(0).transform([](T result) { return std::vector{std::move(result)}; })
                          : for_each_seed<T>(*question_, one);
     for (std::size_t i = 0; all && i < all->size(); ++i) facts_.push_back((*all)[i].facts);
     return all;

@@ -59,7 +59,7 @@ class Calibration {
 
  private:
   [[nodiscard]] Result<void> outcome() const {
-    if (wires_.error()) return tl::unexpected(*wires_.error());
+    if (wires_.error()) return std::unexpected(*wires_.error());
     return {};
   }
 

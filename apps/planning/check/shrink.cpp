@@ -51,7 +51,7 @@ class Shrinker {
 
   Result<Shrunk> run() {
     auto root = whole_scenario();
-    if (!root) return tl::unexpected(root.error());
+    if (!root) return std::unexpected(root.error());
     const auto whole = parse(*root);
     heals_ = whole && all_faults_heal(*whole);
     if (!fails(*root, false)) {
@@ -75,7 +75,7 @@ class Shrinker {
     auto root = portable_scenario(culprit_.path, culprit_.overrides);
     if (!root) return root;
     auto scenario = parse(*root);
-    if (!scenario) return tl::unexpected(scenario.error());
+    if (!scenario) return std::unexpected(scenario.error());
     scenario->seed = culprit_.trial.seed;
 
     YamlNode faults;

@@ -154,7 +154,7 @@ ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOpt
 }  // namespace
 
 Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportOptions& options) {
-  if (snapshot.error) return tl::unexpected(*snapshot.error);
+  if (snapshot.error) return std::unexpected(*snapshot.error);
   if (options.most_allocated && snapshot.system != SourceSystem::Kubernetes) {
     return refuse("--most-allocated: this is a " + system_name(snapshot.system) +
                   " cluster; expected a Kubernetes cluster");

@@ -149,7 +149,7 @@ class JsonObjects {
     return true;
   }
 
-  [[nodiscard]] tl::unexpected<Refusal> invalid(const std::string& why) const {
+  [[nodiscard]] std::unexpected<Refusal> invalid(const std::string& why) const {
     return refuse("invalid JSON (" + why + ") in object " + std::to_string(objects_ + 1) +
                   "; expected the whole output of `kubectl get -o json`");
   }

@@ -56,7 +56,7 @@ Result<void> GoalRuns::add(const std::function<GoalRun(std::uint64_t seed)>& run
   for (std::size_t started = 0, taken = 0; taken < seeds.size() && misses <= misses_max;) {
     step.show(done.size());
     if (const auto next = done.find(taken); next != done.end()) {
-      if (!next->second) return tl::unexpected(next->second.error());
+      if (!next->second) return std::unexpected(next->second.error());
       all.push_back(unpacked_as<GoalRun>(*next->second));
       if (!all.back().good()) ++misses;
       ++taken;

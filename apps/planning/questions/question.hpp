@@ -59,11 +59,11 @@ template <class T>
 [[nodiscard]] Result<std::vector<T>> for_each_seed(
     const Question& question, const std::function<Result<T>(std::uint64_t seed)>& work) {
   const PieceOfWork piece_of_work = [&](std::size_t piece) {
-    return work(question.seeds.first + piece).map(packed<T>);
+    return work(question.seeds.first + piece).transform(packed<T>);
   };
   const auto all =
       in_parallel(question.seeds.count(), question.jobs, piece_of_work, question.shown.get());
-  if (!all) return tl::unexpected(all.error());
+  if (!all) return std::unexpected(all.error());
   std::vector<T> results;
   results.reserve(all->size());
   for (const std::string& bytes : *all) results.push_back(unpacked_as<T>(bytes));

@@ -50,7 +50,7 @@ Result<void> Setting::read_name(const Options& options) {
   }
   counts_agents_ = true;
   auto classes = classes_matching(scenario, pattern);
-  if (!classes) return path ? Result<void>() : tl::unexpected(classes.error());
+  if (!classes) return path ? Result<void>() : std::unexpected(classes.error());
   for (const std::uint32_t one : *classes) {
     present_ = std::max(present_, scenario.cluster[one].count);
   }
@@ -85,7 +85,7 @@ Result<void> Setting::read_range(const Options& options) {
     if (!options.max) texts.max = std::to_string(std::min(max, most));
     if (!texts.min && others > 0) texts.min = "0";
   }
-  return ValueRange::parse(texts).map([this](const ValueRange& range) { range_ = range; });
+  return ValueRange::parse(texts).transform([this](const ValueRange& range) { range_ = range; });
 }
 
 std::optional<std::int64_t> Setting::guess() const {

@@ -26,14 +26,14 @@ Result<std::optional<std::int64_t>> SizeSearch::run() {
   const auto near = first_true(last, setting_.guess(), [&](std::int64_t index) {
     return passes(index, {.seeds = 1, .misses = 0});
   });
-  if (!near) return tl::unexpected(near.error());
+  if (!near) return std::unexpected(near.error());
   const auto found = first_true(last, *near, [&](std::int64_t index) {
     return passes(index, {.seeds = seeds, .misses = seeds - needed_});
   });
-  if (!found) return tl::unexpected(found.error());
+  if (!found) return std::unexpected(found.error());
   if (*found > 0) {
     const auto done = passes(*found - 1, {.seeds = seeds, .misses = seeds});
-    if (!done) return tl::unexpected(done.error());
+    if (!done) return std::unexpected(done.error());
   }
   for (auto& [index, one] : tried_) std::ranges::sort(one.runs.all, {}, &GoalRun::seed);
   return *found > last ? std::nullopt : std::optional(*found);
@@ -53,7 +53,7 @@ Result<bool> SizeSearch::passes(std::int64_t index, Criterion demanded) {
     // exist. If a larger size has run, this counts as a miss and not as an error.
     const bool larger_ran = std::any_of(tried_.upper_bound(index), tried_.end(),
                                         [](const auto& one) { return one.second.agents > 0; });
-    if (!setting_.counts_agents() || !larger_ran) return tl::unexpected(plan.error());
+    if (!setting_.counts_agents() || !larger_ran) return std::unexpected(plan.error());
     tried.invalid = plan.error().message;
     return false;
   }

@@ -42,7 +42,7 @@ Result<void> RunHistories::finish(const Dispatcher& dispatcher) {
   const auto failed = std::find_if(recorders_.begin(), recorders_.end(),
                                    [](const Entry& kept) { return kept.recorder->failed(); });
   if (failed != recorders_.end()) {
-    return tl::unexpected(failed->recorder->finish(dispatcher).error());
+    return std::unexpected(failed->recorder->finish(dispatcher).error());
   }
   for (const Entry& kept : recorders_) {
     const auto written = kept.recorder->finish(dispatcher);

@@ -105,9 +105,8 @@ Result<Compaction> compact_simulated(const RunPlan& plan, std::uint64_t seed,
   const auto holds = [&](std::uint32_t agents) -> Result<bool> {
     if (agents == present) return found.pending <= found.allowed;
     options.again = again + ", with " + std::to_string(agents) + " agents";
-    return count_pending(with_first_agents(scenario, agents), options).map([&](const auto& run) {
-      return run.pending <= options.allowed;
-    });
+    return count_pending(with_first_agents(scenario, agents), options)
+        .transform([&](const auto& run) { return run.pending <= options.allowed; });
   };
   std::uint32_t too_few = 0;
   std::uint32_t enough = present;

@@ -132,7 +132,7 @@ Result<std::vector<std::string>> in_parallel(std::size_t count, unsigned jobs,
       failed = std::move(done);
     }
   }
-  if (failed) return tl::unexpected(failed->result.error());
+  if (failed) return std::unexpected(failed->result.error());
   return results;
 }
 

@@ -32,7 +32,7 @@ bool is_word(const std::string& name, std::string_view others) {
          });
 }
 
-tl::unexpected<Error> invalid(std::string why) {
+std::unexpected<Error> invalid(std::string why) {
   return refuse_as(ErrorKind::Invalid, std::move(why));
 }
 

@@ -176,7 +176,8 @@ Result<bool> MachineFolder::renew_master(const MachineRecord& record, std::int64
                          const std::string& key, const auto& names) -> Result<void> {
     if (!needs_renewal(read(name + ".pem").value_or(""), now)) return {};
     const auto signer = read(certificate).and_then([&](const std::string& text) {
-      return read(key).map([&](const std::string& secret) { return Authority{text, secret}; });
+      return read(key).transform(
+          [&](const std::string& secret) { return Authority{text, secret}; });
     });
     TRY(signer);
     const auto own = public_key(name);

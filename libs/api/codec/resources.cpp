@@ -86,7 +86,7 @@ Result<StringSet> set(const wire::Value::Set& from) {
 
 template <class T>
 Result<void> try_assign(Result<T> value, T& to) {
-  if (!value) return tl::unexpected(std::move(value).error());
+  if (!value) return std::unexpected(std::move(value).error());
   to = *std::move(value);
   return {};
 }

@@ -30,7 +30,7 @@ constexpr std::size_t kDescriptionBytesMax = 4U << 20U;
 // quadratically.
 constexpr int kVariablesMax = 16'384;
 
-tl::unexpected<Refusal> refuse_part(const std::string& part, const Refusal& refusal) {
+std::unexpected<Refusal> refuse_part(const std::string& part, const Refusal& refusal) {
   return refuse(part + ": " + refusal.message);
 }
 
@@ -236,11 +236,11 @@ Operation::Launch launch(const wire::Offer::Operation::Launch& from, const TaskD
 Operation::LaunchGroup launch_group(const wire::Offer::Operation::LaunchGroup& from,
                                     const TaskDefaults& defaults) {
   auto executor = executor_info(from.executor());
-  if (auto valid = check_group_volumes(from); !valid) executor = tl::unexpected(valid.error());
+  if (auto valid = check_group_volumes(from); !valid) executor = std::unexpected(valid.error());
   Operation::LaunchGroup group{.executor = executor.value_or(nullptr), .tasks = {}};
   for (const wire::TaskInfo& task : from.task_group().tasks()) {
     auto info =
-        executor ? group_task(task, from.executor(), defaults) : tl::unexpected(executor.error());
+        executor ? group_task(task, from.executor(), defaults) : std::unexpected(executor.error());
     group.tasks.push_back(info ? *std::move(info) : invalid_task(task, info.error()));
   }
   return group;
@@ -332,7 +332,7 @@ Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& 
   if (!task.limits().empty()) TRY(check_limits(task, *taken));
   if (const wire::ContainerInfo& container = task.container(); container.has_tty_info()) {
     if (container.type() != wire::ContainerInfo::MESOS || !task.has_command())
-      return tl::unexpected(terminal_refusal());
+      return std::unexpected(terminal_refusal());
     if (auto valid = check_window(container.tty_info()); !valid)
       return refuse("container." + valid.error().message);
   }

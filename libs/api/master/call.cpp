@@ -342,7 +342,8 @@ Result<MasterCall> read_master_call(std::string_view body, Encoding encoding) {
     case OperatorCall::GET_MAINTENANCE_SCHEDULE:
       return PolicyQuery::MaintenanceSchedule;
     default:
-      return change_in(call).map([](MasterChange change) { return MasterCall(std::move(change)); });
+      return change_in(call).transform(
+          [](MasterChange change) { return MasterCall(std::move(change)); });
   }
 }
 

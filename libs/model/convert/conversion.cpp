@@ -99,7 +99,7 @@ Result<Conversion> convert_tree(const YamlNode& root, const ForeignFile& file,
     if (!file.namespace_name.empty()) stack->namespace_name = file.namespace_name;
     const ServicesFile result{.name = "the result of " + file.name, .text = stack->text()};
     if (const auto read = parse_stack(result); !read) {
-      if (is_last) return tl::unexpected(read.error());
+      if (is_last) return std::unexpected(read.error());
       log.validate();
       continue;
     }

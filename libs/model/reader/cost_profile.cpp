@@ -65,7 +65,7 @@ Result<CostProfile> parse_cost_profile(std::string_view yaml, const std::string&
     findings.refuse(root->place,
                     "the profile has no key 'costs'; expected a file in the format that `meseta "
                     "calibrate` writes");
-    return tl::unexpected(*findings.error());
+    return std::unexpected(*findings.error());
   }
   expect_profile_map(*costs, "costs", types_with_costs(), findings);
   CostProfile profile;
@@ -77,7 +77,7 @@ Result<CostProfile> parse_cost_profile(std::string_view yaml, const std::string&
          .per_item = profile_duration(entry.value, "per_item", findings),
          .per_1000_agents = profile_duration(entry.value, "per_1000_agents", findings)});
   }
-  if (findings.any()) return tl::unexpected(*findings.error());
+  if (findings.any()) return std::unexpected(*findings.error());
   std::sort(profile.begin(), profile.end(),
             [](const auto& a, const auto& b) { return a.type < b.type; });
   return profile;

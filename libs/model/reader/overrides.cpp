@@ -220,7 +220,7 @@ Result<void> apply_overrides(YamlNode& root, const Sources& sources, std::size_t
     Override(text.substr(0, equals), index, findings, work_max).set(&root, *value);
     if (findings.any()) break;
   }
-  if (findings.any()) return tl::unexpected(*findings.error());
+  if (findings.any()) return std::unexpected(*findings.error());
   return {};
 }
 

@@ -120,13 +120,13 @@ Result<ScenarioFile> parse_file(std::string_view yaml, std::string_view file_nam
   Places places;
   scenario::Scenario message;
   read_message(*root, message, places, findings);
-  if (findings.any()) return tl::unexpected(*findings.error());
+  if (findings.any()) return std::unexpected(*findings.error());
   const Building building{places, findings};
   const std::vector<std::string> allocators = build_allocators(message.policy(), files, building);
   ScenarioFile file{.scenario = build(message, files, building),
                     .compare_with = {allocators.begin() + 1, allocators.end()},
                     .detail_given = places.given(message, "detail")};
-  if (findings.any()) return tl::unexpected(*findings.error());
+  if (findings.any()) return std::unexpected(*findings.error());
   file.scenario.policy.allocator = allocators.front();
   note_older_import(yaml, file.scenario);
   file.warnings = findings.warnings();

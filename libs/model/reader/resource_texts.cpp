@@ -25,7 +25,7 @@ Result<void> check_resources(std::string_view text) {
   const auto resources = parse_resources(text);
   TRY(resources);
   if (resources->empty()) {
-    return tl::unexpected(
+    return std::unexpected(
         at_column(1, "no resources are given; expected resources such as cpus:16;mem:65536"));
   }
   return {};
@@ -38,7 +38,7 @@ Result<void> check_alternatives(std::string_view text) {
     const auto quantities = parse_quantities(text.substr(begin, bar - begin));
     if (!quantities) {
       const auto [column, message] = split_column(quantities.error().message);
-      return tl::unexpected(at_column(begin + column, message));
+      return std::unexpected(at_column(begin + column, message));
     }
     if (bar == std::string_view::npos) return {};
     begin = bar + 1;

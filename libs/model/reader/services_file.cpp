@@ -85,7 +85,7 @@ Result<services::Stack> parse_stack(const ServicesFile& file, std::vector<std::s
   // Mark the required key `name` as set, because only a simulation needs a name.
   places.set(message, "name", {});
   if (!findings.any()) read_message(*root, message, places, findings);
-  if (findings.any()) return tl::unexpected(*findings.error());
+  if (findings.any()) return std::unexpected(*findings.error());
   if (message.services().empty() && message.jobs().empty() && !file.allows_no_services) {
     return refuse(file.name + ": the file has no services or jobs; expected at least one, as in " +
                   "`services: [{name: web, image: nginx}]`");
@@ -97,7 +97,7 @@ Result<services::Stack> parse_stack(const ServicesFile& file, std::vector<std::s
     message.set_namespace_(space);
   }
   services::Stack stack = build_stack(message, {places, findings});
-  if (findings.any()) return tl::unexpected(*findings.error());
+  if (findings.any()) return std::unexpected(*findings.error());
   return stack;
 }
 

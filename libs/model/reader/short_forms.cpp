@@ -160,7 +160,7 @@ struct ShortFormWalk {
       if (entry.key != "services" && entry.key != "jobs") continue;
       for (YamlNode& program : entry.value.items) expand_program(program, false);
     }
-    if (findings.any()) return tl::unexpected(*findings.error());
+    if (findings.any()) return std::unexpected(*findings.error());
     return {};
   }
 };

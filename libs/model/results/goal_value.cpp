@@ -37,9 +37,9 @@ std::optional<GoalValue> take_number(std::string_view& text) {
 
 }  // namespace
 
-tl::expected<GoalValue, std::string> parse_goal_value(std::string_view text,
-                                                      const Measure& measure) {
-  const auto expected = [](const char* what) { return tl::unexpected<std::string>(what); };
+std::expected<GoalValue, std::string> parse_goal_value(std::string_view text,
+                                                       const Measure& measure) {
+  const auto expected = [](const char* what) { return std::unexpected<std::string>(what); };
   if (measure.is_span()) {
     if (const auto ns = parse_duration(text)) return GoalValue{*ns, 0};
     return expected("a duration such as 5s or 1h30m");

@@ -3,9 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "model/results/measure.hpp"
 
@@ -19,7 +19,7 @@ struct GoalValue {
 
 // Parses `text` as a value in the unit of `measure`. On failure, the error describes the expected
 // input, such as `an integer such as 100`.
-[[nodiscard]] tl::expected<GoalValue, std::string> parse_goal_value(std::string_view text,
-                                                                    const Measure& measure);
+[[nodiscard]] std::expected<GoalValue, std::string> parse_goal_value(std::string_view text,
+                                                                     const Measure& measure);
 
 }  // namespace meseta

@@ -67,8 +67,8 @@ std::string suggestion_for(std::string_view word, std::span<const std::string> c
   return near.empty() ? otherwise : "did you mean '" + std::string(near) + "'?";
 }
 
-tl::unexpected<GoalProblem> problem(const Token& token, std::string message) {
-  return tl::unexpected<GoalProblem>(GoalProblem{token.offset, std::move(message)});
+std::unexpected<GoalProblem> problem(const Token& token, std::string message) {
+  return std::unexpected<GoalProblem>(GoalProblem{token.offset, std::move(message)});
 }
 
 std::vector<NamedMeasure> all_measures() {
@@ -141,8 +141,8 @@ std::optional<GoalProblem> problem_with(const Token& framework,
 
 // Parses the optional `for`, `from` and `to` clauses that follow a goal's value. They must appear
 // in this order.
-tl::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
-                                            std::span<const std::string> frameworks) {
+std::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
+                                             std::span<const std::string> frameworks) {
   constexpr std::array<std::string_view, 3> kKeywords{"for", "from", "to"};
   Goal goal;
   const auto* next = kKeywords.begin();
@@ -155,7 +155,7 @@ tl::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
     next = found + 1;
     const Token value = tokens.next();
     if (keyword.text == "for") {
-      if (auto wrong = problem_with(value, frameworks)) return tl::unexpected(std::move(*wrong));
+      if (auto wrong = problem_with(value, frameworks)) return std::unexpected(std::move(*wrong));
       goal.framework = std::string(value.text);
       continue;
     }
@@ -228,8 +228,8 @@ std::vector<std::string> goal_paths() { return paths_of(all_measures()); }
 
 std::vector<std::string> framework_goal_paths() { return paths_of(measures(FrameworkSummary{})); }
 
-tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
-                                           std::span<const std::string> frameworks) {
+std::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
+                                            std::span<const std::string> frameworks) {
   Tokens tokens(expr);
   const Token path = tokens.next();
   const Token op = tokens.next();

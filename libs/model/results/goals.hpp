@@ -13,11 +13,11 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "model/results/summary.hpp"
@@ -56,8 +56,8 @@ struct GoalProblem {
   friend bool operator==(const GoalProblem&, const GoalProblem&) = default;
 };
 
-[[nodiscard]] tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
-                                                         std::span<const std::string> frameworks);
+[[nodiscard]] std::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
+                                                          std::span<const std::string> frameworks);
 
 // Returns all paths that a goal about the whole run can use, in the order in which the summary
 // lists them.

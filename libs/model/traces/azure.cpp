@@ -83,7 +83,7 @@ Result<Recording> read_azure(std::string_view bytes, std::string_view file) {
   recording.jobs.reserve(std::min(rows + 1, bytes.size() / VmTable::kHashBytes));
   BadRows bad;
   for (auto more = csv->next(); !more || *more; more = csv->next()) {
-    auto job = more ? vm_job(*csv) : tl::unexpected(more.error());
+    auto job = more ? vm_job(*csv) : std::unexpected(more.error());
     if (!job) {
       bad.add(job.error());
       continue;

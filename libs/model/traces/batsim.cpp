@@ -42,7 +42,7 @@ class BatsimReader {
       json_.refuse_at(bytes_,
                       "the workload has no jobs; expected a 'jobs' array with at least one job");
     }
-    if (json_.error()) return tl::unexpected(*json_.error());
+    if (json_.error()) return std::unexpected(*json_.error());
     communicating_.report(file_, "communication time is ignored; profiles with communication",
                           recording_);
     recording_.order_by_submission();

@@ -25,7 +25,7 @@ class CsvFields {
   }
   std::string name(std::size_t column) { return value_or_record_error(csv_.name(column)); }
   void refuse(std::size_t column, const std::string& message) {
-    if (!error_) error_ = csv_.refuse_field(column, message).value();
+    if (!error_) error_ = csv_.refuse_field(column, message).error();
   }
   [[nodiscard]] const std::optional<Refusal>& error() const { return error_; }
 

@@ -192,7 +192,7 @@ Result<Recording> read_google_instances(std::string_view bytes, std::string_view
     events.push_back(read_instance_event(json, from, largest));
     if (events.back().micros < INT64_MAX) last_micros = std::max(last_micros, events.back().micros);
   });
-  if (json.error()) return tl::unexpected(*json.error());
+  if (json.error()) return std::unexpected(*json.error());
   std::sort(events.begin(), events.end(),
             [](const InstanceEvent& a, const InstanceEvent& b) { return a.order() < b.order(); });
   std::vector<std::span<const InstanceEvent>> by_instance;
@@ -224,7 +224,7 @@ Result<std::vector<TraceNode>> read_google_machines(std::string_view bytes, std:
     node.mem_mib = std::max<std::int64_t>(node.mem_mib,
                                           google_amount(json, capacity, "memory", largest.mem_mib));
   });
-  if (json.error()) return tl::unexpected(*json.error());
+  if (json.error()) return std::unexpected(*json.error());
   std::vector<TraceNode> nodes;
   for (auto& [id, node] : machines) {
     if (node.cpus_milli == 0 || node.mem_mib == 0) continue;

@@ -43,7 +43,7 @@ class BadRows {
                                              std::vector<std::string>* warnings) const {
     if (!first_) return {};
     const bool few = count_ * 100 <= good + count_ || (count_ == 1 && good > 1);
-    if (!few || warnings == nullptr) return tl::unexpected(*first_);
+    if (!few || warnings == nullptr) return std::unexpected(*first_);
     warnings->push_back(first_->message + "; the row is left out (rows that cannot be read: " +
                         std::to_string(count_) + ")");
     return {};

@@ -49,7 +49,7 @@ class PhillyLog {
 
   Result<Recording> read() {
     json_.each_record([&](const JsonPart& job) { add(job); });
-    if (json_.error()) return tl::unexpected(*json_.error());
+    if (json_.error()) return std::unexpected(*json_.error());
     if (recording_.jobs.empty()) {
       return refuse(file_ + ":1: no job has an attempt with GPUs and times; expected at least one");
     }

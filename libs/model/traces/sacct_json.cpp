@@ -105,7 +105,7 @@ Result<SacctRows> read_sacct_json(std::string_view bytes, std::string_view file)
       if (key == "jobs") json.each_in(text, '[', "jobs", add);
     });
   }
-  if (json.error()) return tl::unexpected(*json.error());
+  if (json.error()) return std::unexpected(*json.error());
   return parsed;
 }
 

@@ -43,7 +43,7 @@ class SacctValues {
     if (row_.start) read_tres(AllocTres);
     if (row_.start && row_.cpus == 0)
       fail(AllocTres, "the job's CPU count in this column or in NCPUS");
-    if (error_) return tl::unexpected(*error_);
+    if (error_) return std::unexpected(*error_);
     return std::move(row_);
   }
 
@@ -60,7 +60,7 @@ class SacctValues {
     if (error_) return;
     error_ = refuse(std::string(SacctFields::kNames[column]) + " is " + quote_input(text(column)) +
                     "; expected " + expected)
-                 .value();
+                 .error();
   }
 
   void read_id() {

@@ -265,7 +265,7 @@ class SacctTable {
     if (row) {
       if (row->id.find('.') == std::string::npos) result_.rows.push_back(*std::move(row));
     } else if (result_.unreadable++ == 0) {
-      result_.first_error = rows_.refuse_row(row.error().message).value().message;
+      result_.first_error = rows_.refuse_row(row.error().message).error().message;
     }
     return {};
   }

@@ -85,12 +85,12 @@ Result<bool> Rows::next() {
   return true;
 }
 
-tl::unexpected<Refusal> Rows::refuse_row(const std::string& message) const {
+std::unexpected<Refusal> Rows::refuse_row(const std::string& message) const {
   return refuse(file_ + ":" + std::to_string(number_) + ": " + message);
 }
 
-tl::unexpected<Refusal> Rows::refuse_field(std::string_view field,
-                                           const std::string& message) const {
+std::unexpected<Refusal> Rows::refuse_field(std::string_view field,
+                                            const std::string& message) const {
   const auto column = field.data() - row_.data() + 1;
   return refuse(file_ + ":" + std::to_string(number_) + ":" + std::to_string(column) + ": " +
                 message);
@@ -120,7 +120,7 @@ Result<TraceNumber> Rows::decimal(std::string_view field, std::string_view name,
                                  std::to_string(max));
 }
 
-void Csv::warn(const std::string& what) { warnings_.push_back(refuse_row(what).value().message); }
+void Csv::warn(const std::string& what) { warnings_.push_back(refuse_row(what).error().message); }
 
 template <class Begins>
 void Csv::skip_titles(Begins begins) {

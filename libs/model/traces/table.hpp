@@ -64,9 +64,9 @@ class Rows {
 
   // These functions return an error about the whole current row, or about `field`. `field` must be
   // a view into the current row.
-  [[nodiscard]] tl::unexpected<Refusal> refuse_row(const std::string& message) const;
-  [[nodiscard]] tl::unexpected<Refusal> refuse_field(std::string_view field,
-                                                     const std::string& message) const;
+  [[nodiscard]] std::unexpected<Refusal> refuse_row(const std::string& message) const;
+  [[nodiscard]] std::unexpected<Refusal> refuse_field(std::string_view field,
+                                                      const std::string& message) const;
 
   // Parses `field` as an integer in [min, max]. `12.0` is accepted, but `4.000` is refused because
   // it could mean 4 or 4000.
@@ -126,11 +126,11 @@ class Csv {
   // Returns the field as a name. Fails unless it has 1 to 255 printable ASCII characters and no
   // spaces.
   [[nodiscard]] Result<std::string> name(std::size_t column) const;
-  [[nodiscard]] tl::unexpected<Refusal> refuse_field(std::size_t column,
-                                                     const std::string& message) const {
+  [[nodiscard]] std::unexpected<Refusal> refuse_field(std::size_t column,
+                                                      const std::string& message) const {
     return rows_.refuse_field(field(column), std::string(columns_[column]) + " " + message);
   }
-  [[nodiscard]] tl::unexpected<Refusal> refuse_row(const std::string& message) const {
+  [[nodiscard]] std::unexpected<Refusal> refuse_row(const std::string& message) const {
     return rows_.refuse_row(message);
   }
   [[nodiscard]] std::size_t row_number() const { return rows_.number(); }

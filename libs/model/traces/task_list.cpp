@@ -228,7 +228,7 @@ Result<TaskList> read_task_rows(std::string_view bytes, std::string_view file, b
     list.jobs.push_back(row.job());
     if (priorities) list.jobs.back().priority = row.priority();
     list.frameworks.push_back(row.text(TaskRow::Framework));
-    if (row.error()) return tl::unexpected(*row.error());
+    if (row.error()) return std::unexpected(*row.error());
   }
   if (list.jobs.empty()) {
     return csv->refuse_row("there are no rows after the header; expected at least one");

@@ -256,7 +256,7 @@ void TraceJson::refuse_at(std::string_view place, const std::string& message) {
   const auto row = std::count(before.begin(), before.end(), '\n') + 1;
   const std::size_t column = before.size() - (before.rfind('\n') + 1) + 1;
   error_ = refuse(file_ + ":" + std::to_string(row) + ":" + std::to_string(column) + ": " + message)
-               .value();
+               .error();
 }
 
 }  // namespace meseta

@@ -187,7 +187,7 @@ Result<void> read_usage_files(std::string_view bytes, std::string_view name,
   TraceJson json(bytes, name);
   UsageLines lines(json, name, to);
   json.each_record([&](const JsonPart& line) { lines.add(line); });
-  if (json.error()) return tl::unexpected(*json.error());
+  if (json.error()) return std::unexpected(*json.error());
   return {};
 }
 

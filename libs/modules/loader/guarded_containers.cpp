@@ -56,7 +56,7 @@ class GuardedContainers : public Interface {
   [[nodiscard]] auto prepare_checked(const NewContainer& container, Check check) const {
     auto setup = module_.call("prepare()", [&](auto& impl) { return impl.prepare(container); });
     if (!setup) return setup;
-    if (const Result<void> valid = check(*setup); !valid) setup = tl::unexpected(valid.error());
+    if (const Result<void> valid = check(*setup); !valid) setup = std::unexpected(valid.error());
     return setup;
   }
 

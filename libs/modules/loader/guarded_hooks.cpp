@@ -35,7 +35,7 @@ Result<void> check_agent_resources(const Resources& resources) {
   if (as_given(resources.non_revocable()) != resources) {
     return refuse("expected no revocable resources, dynamic reservations or volumes");
   }
-  return resources.with_whole_cards().map([](const Resources&) {});
+  return resources.with_whole_cards().transform([](const Resources&) {});
 }
 
 // Accepts only attributes that could also be given with --attributes.

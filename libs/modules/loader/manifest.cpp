@@ -23,7 +23,7 @@ class ManifestReader {
     std::vector<LibraryRequest> libraries;
     expect_object(root, "the list of modules", {"libraries"});
     for (const JsonValue& item : list(root, "libraries")) libraries.push_back(library(item));
-    if (error_) return tl::unexpected(*error_);
+    if (error_) return std::unexpected(*error_);
     return libraries;
   }
 

@@ -26,7 +26,7 @@ bool is_built_in_policy(std::string_view name) {
          kBuiltInPolicies.end();
 }
 
-tl::unexpected<Refusal> refuse_module(const std::string& name, const std::string& why) {
+std::unexpected<Refusal> refuse_module(const std::string& name, const std::string& why) {
   return refuse("module '" + name + "': " + why);
 }
 
@@ -59,7 +59,7 @@ template <class... Interface>
 Result<void> create_once(const Modules& modules, const LoadedModule& loaded) {
   Result<void> outcome;
   const auto create = [&]<class One>(const One*) {
-    if (loaded.is<One>()) outcome = modules.create<One>(loaded.name).map([](const auto&) {});
+    if (loaded.is<One>()) outcome = modules.create<One>(loaded.name).transform([](const auto&) {});
   };
   (create(static_cast<const Interface*>(nullptr)), ...);
   return outcome;
@@ -175,7 +175,7 @@ Result<void> Modules::check_policy(const std::string& name) {
   const auto policy = make_guarded_policy(*found, policy_failed_);
   if (policy) return {};
   // The error of a script already names the script, so it needs no prefix.
-  if (is_policy_script(name)) return tl::unexpected(policy.error());
+  if (is_policy_script(name)) return std::unexpected(policy.error());
   return refuse_module(name, policy.error().message);
 }
 
@@ -187,7 +187,7 @@ std::shared_ptr<const AllocationPolicyMaker> Modules::policy_maker(const std::st
 Result<void> Modules::select_authorizer(const std::string& name) {
   authorizer_ = nullptr;
   if (name == "local") return {};
-  return create<AuthorizationPolicy>(name).map(
+  return create<AuthorizationPolicy>(name).transform(
       [&](auto one) { authorizer_ = guarded(std::move(one)); });
 }
 

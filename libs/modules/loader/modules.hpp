@@ -90,7 +90,7 @@ class Modules {
 template <class Interface>
 Result<ModuleInstance<Interface>> Modules::create(const std::string& name) const {
   const auto found = find(name, module_kind_of<Interface>);
-  if (!found) return tl::unexpected(found.error());
+  if (!found) return std::unexpected(found.error());
   const CrashGuard guard("module '" + name + "' crashed in create()");
   auto object = found->template create<Interface>();
   if (!object) return refuse("module '" + name + "': " + object.error().message);

@@ -33,7 +33,7 @@ Result<std::string> show_accounts(MasterQuery& master, const Flags& flags) {
   for (const Json account : list_in(*page, "accounts")) {
     const std::string name = text_in(account, "name");
     all.push_back(
-        {name, accounts::rights_in(account).map(accounts::describe_rights).value_or("?")});
+        {name, accounts::rights_in(account).transform(accounts::describe_rights).value_or("?")});
     if (json_at(account, "limit")) all.back().back() += "; " + limit_and_use(account);
     for (const Json login : list_in(account, "logins")) {
       secrets.push_back({text_in(login, "id"), "login", name,

@@ -50,7 +50,7 @@ Result<TokenRequest> TokenRequest::of(std::string key, std::string value, const 
 }
 
 Result<std::string> TokenRequest::send(MasterQuery& master) const {
-  return ask_for_token(*this, master).map([](Json page) { return text_in(page, "token"); });
+  return ask_for_token(*this, master).transform([](Json page) { return text_in(page, "token"); });
 }
 
 Result<std::string> TokenRequest::show(MasterQuery& master) const {

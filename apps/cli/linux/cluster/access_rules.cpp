@@ -47,7 +47,7 @@ Result<void> put_json(MasterQuery& master, const std::string& name, const Flags&
                       Result<T> (*parse)(std::string_view)) {
   const auto json = json_of_flag(name, flags.argument());
   T parsed;
-  const auto valid = json ? store(*json, parse(json->text), parsed) : tl::unexpected(json.error());
+  const auto valid = json ? store(*json, parse(json->text), parsed) : std::unexpected(json.error());
   // The message begins with a flag name. Remove its leading `--`, because the JSON came from an
   // argument.
   if (!valid) return refuse(valid.error().message.substr(2));

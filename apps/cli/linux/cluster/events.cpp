@@ -100,7 +100,7 @@ int print_events(const Flags& flags) {
     if (!record) {
       complain("warning: " + record.error().message +
                "; resubscribing, so some events may be missed");
-      resubscribe(*master, flags.has("json")).swap(stream);
+      stream = resubscribe(*master, flags.has("json"));
       continue;
     }
     Json event;

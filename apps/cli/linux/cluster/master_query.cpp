@@ -246,7 +246,7 @@ Result<std::unique_ptr<RecordStream>> MasterQuery::open_stream(const HttpRequest
                                                                bool patient) {
   std::unique_ptr<RecordStream> stream;
   const auto attempt = [&](const HttpClient& master) {
-    return master.open(request).map([&](std::unique_ptr<RecordStream> opened) {
+    return master.open(request).transform([&](std::unique_ptr<RecordStream> opened) {
       stream = std::move(opened);
       return stream->head();
     });

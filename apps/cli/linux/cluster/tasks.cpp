@@ -92,7 +92,7 @@ Result<std::string> table_of_tasks(MasterQuery& master, const Flags& flags,
     const bool cut = !limit && present > kTasksListedMax;
     if (cut) limit = kTasksOfLargeCluster;
     const std::string filter = with_ended || !limit ? "" : "&state=present";
-    master.get("/tasks", "limit=" + std::to_string(limit.value_or(-1)) + filter).swap(page);
+    page = master.get("/tasks", "limit=" + std::to_string(limit.value_or(-1)) + filter);
     TRY(page);
     if (cut) {
       complain("warning: the cluster has " + std::to_string(present) +

@@ -86,7 +86,7 @@ int show_top(const Flags& flags) {
   if (!master) return bad_input(master.error().message);
   const auto text = [&]() -> Result<ScreenText> {
     if (flags.has("services"))
-      return top_services_text(*master).map(
+      return top_services_text(*master).transform(
           [](std::string table) { return ScreenText{std::move(table)}; });
     const auto page = flags.has("json") ? master->get("/state-summary")
                                         : master->summary("slaves,frameworks", "/state-summary");

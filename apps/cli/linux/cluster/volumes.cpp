@@ -60,7 +60,7 @@ std::vector<Result<HttpResponse>> ask_for_volumes(MasterQuery& master,
     for (std::size_t i = next++; i < questions.size(); i = next++) {
       const auto& [client, path] = questions[i];
       answers[i] =
-          client ? client->ask({.method = "GET", .path = path}) : tl::unexpected(client.error());
+          client ? client->ask({.method = "GET", .path = path}) : std::unexpected(client.error());
     }
   };
   std::vector<std::thread> threads;

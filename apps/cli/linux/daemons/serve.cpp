@@ -258,7 +258,7 @@ int agent(const Flags& flags) {
   const std::string recover = flags.get("recover").value_or("reconnect");
   if (recover == "cleanup") return clean_up(*options);
   if (recover != "reconnect") {
-    return refused_flag(flags, invalid_value("--recover", recover, "reconnect or cleanup").value());
+    return refused_flag(flags, invalid_value("--recover", recover, "reconnect or cleanup").error());
   }
   if (options->master.empty()) {
     return bad_input("missing --master; expected HOST:PORT, such as --master 127.0.0.1:5050");

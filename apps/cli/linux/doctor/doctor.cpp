@@ -199,7 +199,8 @@ class ClusterSurvey {
                                           DaemonReadings& daemon) const {
     Caller caller = master_.finder()->options().caller;
     if (!daemon.is_master)
-      TRY(master_.agent_at(address).map([&](const HttpClient& agent) { caller = agent.caller(); }));
+      TRY(master_.agent_at(address).transform(
+          [&](const HttpClient& agent) { caller = agent.caller(); }));
     const auto client = HttpClient::create(address, caller, {.answer = kDoctorTimeout});
     TRY(client);
     simdjson::dom::parser parser;

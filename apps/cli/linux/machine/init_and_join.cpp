@@ -106,7 +106,7 @@ class MachineSetUp {
     if (!invited_ && token_) contact = contact_cluster(*token_).value_or(contact);
     if (record_.has_etcd()) TRY(check_installed_etcd(contact.etcd_version));
     const auto range = is_init_ ? plan_private_range(flags_, record_) : contact.private_range;
-    return range.map([&](const std::string& text) { range_ = text; });
+    return range.transform([&](const std::string& text) { range_ = text; });
   }
 
   [[nodiscard]] Result<void> take_record() {
@@ -134,9 +134,8 @@ class MachineSetUp {
     if (own || record_.is_first) return {};
     if (!token_)
       return refuse("missing TOKEN, which is needed because the previous join was interrupted");
-    return contact_cluster(*token_).map([&](const FirstContact& contact) {
-      invited_ = {*token_, contact};
-    });
+    return contact_cluster(*token_).transform(
+        [&](const FirstContact& contact) { invited_ = {*token_, contact}; });
   }
 
   [[nodiscard]] Result<std::string> first_start() {

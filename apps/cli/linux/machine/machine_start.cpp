@@ -95,7 +95,7 @@ Result<MasterQuery> masters_as_authority(const accounts::MachineFolder& folder,
 
 Result<MasterQuery> masters_as_machine(const accounts::MachineFolder& folder,
                                        const accounts::MachineRecord& record) {
-  return folder.machine_caller().map([&](const Caller& caller) {
+  return folder.machine_caller().transform([&](const Caller& caller) {
     return MasterQuery::at(known_masters(folder, record), caller, seconds(30));
   });
 }

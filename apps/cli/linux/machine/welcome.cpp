@@ -131,7 +131,7 @@ Result<std::string> next_commands(const accounts::MachineFolder& folder,
   TRY(master);
   std::string text;
   const auto add_line = [&](const std::string& role) {
-    return TokenRequest{"role", role}.send(*master).map(
+    return TokenRequest{"role", role}.send(*master).transform(
         [&](const std::string& token) { text += "    meseta join " + token + "\n"; });
   };
   text += "\nTo add agents, run this on each machine within a day:\n";

@@ -42,10 +42,11 @@ Result<std::vector<std::string>> files_in(const fs::path& folder) {
 }
 
 Result<std::string> setting_text_in(const fs::path& file) {
-  return flag_text(file.filename().string(), "file://" + file.string()).map([](std::string text) {
-    boost::trim(text);
-    return text;
-  });
+  return flag_text(file.filename().string(), "file://" + file.string())
+      .transform([](std::string text) {
+        boost::trim(text);
+        return text;
+      });
 }
 
 // Joins the files in an `attributes` or `resources` folder into one setting. For example, the file

@@ -60,12 +60,13 @@ Result<MesosSetting> converted(const MesosFlag& flag, MesosSetting setting) {
   setting.name = flag.meseta_name();
   Result<std::string> value = setting.value;
   if (flag.name == "isolation") {
-    value = flag_text("isolation", setting.value).map(isolation_of);
+    value = flag_text("isolation", setting.value).transform(isolation_of);
   } else if (flag.name == "master") {
     value = masters_of(setting.value);
   } else if (flag.name == "ip_discovery_command" || flag.name == "ip6_discovery_command") {
-    value =
-        output_of_script(setting.value).map([](const auto& ip) { return boost::trim_copy(ip); });
+    value = output_of_script(setting.value).transform([](const auto& ip) {
+      return boost::trim_copy(ip);
+    });
     if (value && value->empty()) value = refuse("it printed no address");
   } else if (flag.name == "docker_registry" && setting.value.starts_with('/')) {
     setting.name = "images-dir";

@@ -106,7 +106,7 @@ Result<void> add_gpus(bool counted, DaemonOptions& options) {
   containers.gpus = std::make_shared<const Gpus>(*std::move(gpus));
   options.docker.gpus = containers.gpus;
   if (counted) {
-    return with_found_cards(options.resources, found).map([&](const Resources& all) {
+    return with_found_cards(options.resources, found).transform([&](const Resources& all) {
       options.resources = all;
     });
   }

@@ -46,7 +46,7 @@ Result<std::shared_ptr<Interface>> chain_of(const std::string& flag,
 }
 
 Result<void> read_hooks(const std::string& text, Daemon::Options& to) {
-  return chain_of<Hook>("hooks", names_in(text)).map([&](auto chain) {
+  return chain_of<Hook>("hooks", names_in(text)).transform([&](auto chain) {
     to.hook = std::move(chain);
   });
 }
@@ -55,7 +55,7 @@ Result<void> read_authenticators(const std::string& text, Daemon::Options& to) {
   std::vector<std::string> names = names_in(text);
   // `basic` is not a module. It is the built-in authenticator, which uses --credentials.
   std::erase(names, "basic");
-  return chain_of<HttpAuthenticator>("http-authenticators", names).map([&](auto chain) {
+  return chain_of<HttpAuthenticator>("http-authenticators", names).transform([&](auto chain) {
     to.security.authenticator = std::move(chain);
   });
 }
@@ -67,13 +67,13 @@ OptionFlag per_agent(const std::string& flag, std::string help,
   const auto read = [flag, field](const std::string& name, Daemon::Options& to) -> Result<void> {
     if (name.empty()) return {};
     const auto make = [flag, name] {
-      return create_module<Interface>(flag, name).map([](auto one) {
+      return create_module<Interface>(flag, name).transform([](auto one) {
         return guarded(std::move(one));
       });
     };
     field(to) = make;
     // Create one instance now, so that errors are reported before the daemon starts.
-    return make().map([](const auto&) {});
+    return make().transform([](const auto&) {});
   };
   return parsed_flag({.name = flag, .value = "NAME", .help = std::move(help), .standard = "none"},
                      read, show_nothing);

@@ -72,7 +72,7 @@ OptionFlag parsed_flag(Flag flag,
   const auto read = [name = flag.name, parse = std::move(parse)](
                         const std::string& given, Daemon::Options& to) -> Result<void> {
     const auto text = flag_text(name, given);
-    return text ? parse(*text, to) : tl::unexpected(text.error());
+    return text ? parse(*text, to) : std::unexpected(text.error());
   };
   return {std::move(flag), read, std::move(show)};
 }

@@ -82,7 +82,7 @@ CommandLine with_flag_lists(CommandLine line, std::initializer_list<List> lists)
   return line;
 }
 
-tl::unexpected<Refusal> without_credentials(const std::string& flag) {
+std::unexpected<Refusal> without_credentials(const std::string& flag) {
   return refuse("--" + flag +
                 ": no client could authenticate; add --credentials (--http-credentials on an "
                 "agent), or a module with --http-authenticators");

@@ -156,7 +156,7 @@ std::unique_ptr<RegistryStore> RegistryPlace::store() const {
                               .log = {.exclusive = true}});
 }
 
-tl::unexpected<Refusal> RegistryPlace::failure(const std::string& why) const {
+std::unexpected<Refusal> RegistryPlace::failure(const std::string& why) const {
   return refuse(why.starts_with(name_) ? why : name_ + ": " + why);
 }
 

@@ -49,7 +49,7 @@ class RegistryPlace {
   [[nodiscard]] Result<void> find_folder(const std::string& path);
   [[nodiscard]] Result<void> lock_folder();
   [[nodiscard]] std::unique_ptr<RegistryStore> store() const;
-  [[nodiscard]] tl::unexpected<Refusal> failure(const std::string& why) const;
+  [[nodiscard]] std::unexpected<Refusal> failure(const std::string& why) const;
   [[nodiscard]] Result<void> finish_write(const Result<void>& outcome) const;
 
   std::string name_;

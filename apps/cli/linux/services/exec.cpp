@@ -54,7 +54,7 @@ CommandLine exec_line() {
 }
 
 // Returns an error that quotes the first line of the agent's response.
-tl::unexpected<Refusal> agent_refusal(const std::string& body) {
+std::unexpected<Refusal> agent_refusal(const std::string& body) {
   return refuse("the task's agent: " + without_controls(body.substr(0, body.find('\n'))));
 }
 
@@ -148,7 +148,7 @@ Result<ExecSession> exec_session(const Flags& flags) {
                   (task->ended ? "' has ended" : "' is not running yet"));
   }
   task->container.push_back("exec-" + new_secret());
-  return master->agent(task->agent).map([&](const HttpClient& agent) {
+  return master->agent(task->agent).transform([&](const HttpClient& agent) {
     return ExecSession{agent, task->container};
   });
 }

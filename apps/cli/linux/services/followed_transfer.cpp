@@ -42,7 +42,7 @@ Result<FollowedTransfer> FollowedTransfer::find(const Flags& flags, TransferKind
   const bool may_name_volume = kind == TransferKind::ImportData && !flags.has("volume");
   auto link = chosen_scheduler(flags, {.services = {transfer.name_}, .changes = true});
   if (!link && may_name_volume) {
-    if (auto other = chosen_scheduler(flags, {.changes = true})) link.swap(other);
+    if (auto other = chosen_scheduler(flags, {.changes = true})) link = std::move(other);
   }
   TRY(link);
   transfer.link_ = *std::move(link);

@@ -57,7 +57,9 @@ Result<std::string> offer_services(NamespaceClient& masters, const StoredService
   json.key("state").text(to_base64(handed_state_bytes(stored.state)));
   json.key("dry_run").boolean(dry_run);
   json.close();
-  return masters.post("handover", body).map([](Json page) { return text_in(page, "namespace"); });
+  return masters.post("handover", body).transform([](Json page) {
+    return text_in(page, "namespace");
+  });
 }
 
 Result<std::string> undo_handover(const HandoverFolder& folder, const Result<std::string>& trial,

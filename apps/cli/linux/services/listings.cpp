@@ -148,7 +148,7 @@ Result<void> maintain_listings(const Flags& flags) {
   }
   auto masters = MasterQuery::of(flags);
   TRY(masters);
-  return tl::unexpected(
+  return std::unexpected(
       ListingsClient({*std::move(masters), stack->space}, *stack->listings).run());
 }
 

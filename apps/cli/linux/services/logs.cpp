@@ -236,7 +236,7 @@ Result<void> print_logs(const Flags& flags) {
   const bool has_framework = is_instance
                                  ? service->space || api::framework_id(service->framework).valid()
                                  : flags.has("framework");
-  if (!has_framework) return tl::unexpected(task.error());
+  if (!has_framework) return std::unexpected(task.error());
   return print_forgotten_task(*master, name, *service, *options, task.error().message);
 }
 

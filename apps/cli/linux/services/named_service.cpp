@@ -39,7 +39,7 @@ std::string service_in_argument(const Flags& flags) {
 // tasks of any framework.
 Result<std::string> namespace_of_task(const Flags& flags) {
   if (!flags.has("framework")) {
-    return namespace_in(flags).map(
+    return namespace_in(flags).transform(
         [&](const auto& one) { return one.name.empty() ? namespace_of_login(flags) : one.name; });
   }
   if (flags.has("namespace")) return refuse("expected --namespace or --framework, not both");

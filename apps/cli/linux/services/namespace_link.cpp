@@ -159,7 +159,7 @@ class NamespaceLink final : public SchedulerLink {
 
   Result<ServicesView> fetch_view(Detail detail, const std::string& service) override {
     const auto page = client_.get(service, detail == Detail::Brief ? "instances=false" : "");
-    if (!client_.unknown() || !service.empty()) return page.map(view_from);
+    if (!client_.unknown() || !service.empty()) return page.transform(view_from);
     return ServicesView{.space = client_.space(), .problems = {page.error().message}};
   }
 
@@ -178,7 +178,7 @@ class NamespaceLink final : public SchedulerLink {
       pause_ = std::min(pause_ * 2, kWatchPausePerService * count) + kWatchPause;
     }
     if (client_.unknown()) return ServicesView{.space = client_.space()};
-    if (!client_.unanswered()) return page.map(view_from);
+    if (!client_.unanswered()) return page.transform(view_from);
     return ServicesView{.unanswered = true, .problems = {page.error().message}};
   }
 
@@ -228,7 +228,7 @@ class NamespaceLink final : public SchedulerLink {
     if (const auto page = client_.get("", "instances=false"); client_.unanswered()) TRY(page);
     const auto answer = client_.post(kChangeRoutes.at(static_cast<std::size_t>(asked.change.kind)),
                                      change_body(asked, false));
-    if (!client_.unanswered()) return answer.map(answered_change);
+    if (!client_.unanswered()) return answer.transform(answered_change);
     return refuse(answer.error().message + "; the change may have been made, see `meseta ps`");
   }
 

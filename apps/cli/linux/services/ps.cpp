@@ -31,7 +31,7 @@ Result<std::vector<ServicesView>> with_use(std::vector<ServicesView> views, cons
   for (ServicesView& view : views) {
     note_oversized_volumes(view);
     if (added || view.services.empty()) continue;
-    if (advises) return tl::unexpected(added.error());
+    if (advises) return std::unexpected(added.error());
     view.use_problem = added.error().message;
   }
   return views;

@@ -48,7 +48,7 @@ std::optional<std::vector<std::string>> SandboxSearch::browse(Candidate& agent,
                                                               const std::string& folder) {
   if (!agent.failure.empty()) return std::nullopt;
   const auto ask = [&](const std::string& framework) {
-    return client(agent.id).and_then([&](const HttpClient& to) {
+    return client(agent.id).and_then([&](const HttpClient& to) -> Result<HttpResponse> {
       return to.ask({.method = "GET",
                      .path = "/files/browse",
                      .query = "path=/frameworks/" + percent_encoded(framework) + "/executors/" +

@@ -84,7 +84,7 @@ ChosenLink chosen_folder(const Flags& flags, const SoughtScheduler& sought) {
 ChosenLink in_place_of_unused_folder(const Flags& flags, const SoughtScheduler& sought) {
   auto found = find_namespace(flags, sought);
   if (found) return namespace_link(*std::move(found));
-  if (!sought.may_be_empty || !state_folder_in(flags)) return tl::unexpected(found.error());
+  if (!sought.may_be_empty || !state_folder_in(flags)) return std::unexpected(found.error());
   complain(without_controls(found.error().message));
   return chosen_folder(flags, sought);
 }

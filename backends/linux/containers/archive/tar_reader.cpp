@@ -166,7 +166,7 @@ bool TarReader::is_export() const {
   return input_.head().starts_with(std::string(kPaxHeaderName) + '\0');
 }
 
-tl::unexpected<Refusal> TarReader::read_error() const {
+std::unexpected<Refusal> TarReader::read_error() const {
   if (input_.failure()) return refuse(*input_.failure());
   if (input_.bytes() == 0) return refuse("the archive is empty");
   if (!last_path_ && input_.head().starts_with("PK\3\4"))

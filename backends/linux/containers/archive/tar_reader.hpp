@@ -32,7 +32,7 @@ class TarReader {
   [[nodiscard]] bool is_export() const;
 
  private:
-  [[nodiscard]] tl::unexpected<Refusal> read_error() const;
+  [[nodiscard]] std::unexpected<Refusal> read_error() const;
 
   bool is_move_;
   KnownNames names_;

@@ -42,17 +42,17 @@ bool is_unprivileged_attribute(std::string_view attribute) {
   return attribute.starts_with("user.") || is_access_list(attribute);
 }
 
-tl::unexpected<Refusal> refuse_at(std::string_view path, std::string_view why) {
+std::unexpected<Refusal> refuse_at(std::string_view path, std::string_view why) {
   constexpr std::size_t kShownMax = 300;
   return refuse("'" + shown_line(path.empty() ? "." : path, kShownMax) +
                 "': " + shown_line(why, kShownMax));
 }
 
-tl::unexpected<Refusal> refuse_by_errno(std::string_view path, const char* action) {
+std::unexpected<Refusal> refuse_by_errno(std::string_view path, const char* action) {
   const int error = errno;
   auto refusal = refuse_at(path, std::string("cannot ") + action + ": " + strerror(error));
   if (error != ENOSPC && error != EDQUOT) return refusal;
-  return refuse("the disk is full: " + refusal.value().message);
+  return refuse("the disk is full: " + refusal.error().message);
 }
 
 }  // namespace meseta

@@ -62,7 +62,7 @@ struct TreeEntry {
 [[nodiscard]] bool is_unprivileged_attribute(std::string_view attribute);
 
 // These two functions return an error that names the entry at `path`, as one printable line.
-[[nodiscard]] tl::unexpected<Refusal> refuse_at(std::string_view path, std::string_view why);
-[[nodiscard]] tl::unexpected<Refusal> refuse_by_errno(std::string_view path, const char* action);
+[[nodiscard]] std::unexpected<Refusal> refuse_at(std::string_view path, std::string_view why);
+[[nodiscard]] std::unexpected<Refusal> refuse_by_errno(std::string_view path, const char* action);
 
 }  // namespace meseta

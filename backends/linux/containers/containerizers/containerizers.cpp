@@ -141,7 +141,7 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   TRY(mesos);
   own.on_request = "none";
   auto process = Isolation::make("", own);
-  if (!process) return tl::unexpected(process.error());
+  if (!process) return std::unexpected(process.error());
   const DockerOptions engine = with_isolation(docker, isolation, options);
   return [tried, isolations = std::array{*std::move(mesos), *std::move(process)}, options, engine](
              Reactor& reactor, const std::string& init) {

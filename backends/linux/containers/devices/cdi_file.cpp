@@ -213,7 +213,7 @@ Result<CdiFile> read_cdi_file(const YamlNode& root, const std::string& path) {
     file.devices.push_back(
         {device.text("name"), read_cdi_edits(device.at("containerEdits"), findings)});
   }
-  if (const auto& error = findings.error()) return tl::unexpected(*error);
+  if (const auto& error = findings.error()) return std::unexpected(*error);
   return file;
 }
 

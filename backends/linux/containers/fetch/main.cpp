@@ -57,7 +57,7 @@ Result<void> copy_cached(const Source& source, const std::string& uri,
                          const FetchArguments& arguments, NewFile& file) {
   const CacheEntry entry(arguments.cache, uri, source.sha256);
   if (entry.file() >= 0) return copy_all(entry.file(), file);
-  return copy(source, arguments, file).map([&] {
+  return copy(source, arguments, file).transform([&] {
     const auto kept = entry.store(file, arguments.limits.cache_bytes_max);
     if (kept) return;
     std::fprintf(stderr, "%s: not cached: %s\n", masked_uri(uri).c_str(),
@@ -84,7 +84,7 @@ Result<std::int64_t> fetch(const FetchedUri& uri, const FetchArguments& argument
         return uri.extract ? unpack(file.descriptor(), name, limits.unpacked_bytes_max)
                            : Result<void>();
       })
-      .map([&] { return file.size(); });
+      .transform([&] { return file.size(); });
 }
 
 std::string format_fetched_size(std::int64_t bytes) {

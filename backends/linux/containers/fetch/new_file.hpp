@@ -16,7 +16,7 @@
 
 namespace meseta {
 
-inline tl::unexpected<Refusal> refuse_larger_than(std::int64_t bytes_max) {
+inline std::unexpected<Refusal> refuse_larger_than(std::int64_t bytes_max) {
   return refuse("larger than " + std::to_string(bytes_max) + " bytes");
 }
 

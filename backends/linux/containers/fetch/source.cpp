@@ -44,7 +44,7 @@ Result<void> copy_file(const std::string& path, NewFile& file) {
 
 Result<void> download(const std::string& url, const FetchLimits& limits, NewFile& file) {
   CurlClient client({.user_agent = "meseta-fetch",
-                     .too_long_message = refuse_larger_than(limits.bytes_max).value().message,
+                     .too_long_message = refuse_larger_than(limits.bytes_max).error().message,
                      .follows_https_to_http = true,
                      .stops_early = true,
                      .redirects_max = limits.redirects_max,

@@ -29,7 +29,7 @@ using Archive = std::unique_ptr<archive, decltype(&archive_free)>;
 constexpr std::array<std::string_view, 8> kArchives{".tar",  ".tar.gz", ".tgz", ".tar.bz2",
                                                     ".tbz2", ".tar.xz", ".txz", ".zip"};
 
-tl::unexpected<Refusal> refuse_entry(const char* name, archive* from) {
+std::unexpected<Refusal> refuse_entry(const char* name, archive* from) {
   const char* const what = archive_error_string(from);
   const int reason = archive_errno(from);
   // libarchive uses EILSEQ for a damaged archive, so it is not a system error.

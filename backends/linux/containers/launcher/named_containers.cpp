@@ -225,7 +225,7 @@ NamedContainers::Container NamedContainers::launch_nested(const NamedContainer& 
                                         : std::nullopt};
   const auto process = std::make_shared<Result<NestedStart::Process>>();
   reactor_.run_in_background(
-      Reactor::BackgroundQueue::General, [start, process] { start.run().swap(*process); },
+      Reactor::BackgroundQueue::General, [start, process] { *process = start.run(); },
       [this, container, process] {
         if (!*process) {
           const ContainerEnd end{.how = ContainerEnd::How::Unlaunchable,

@@ -200,7 +200,7 @@ Result<std::optional<Filter>> find_filter(Socket& socket, const Link& link,
              .read = [&](nl_msg* message) { found = filter_in(message); },
              .ignored_errors = {ENOENT,
                                 EINVAL}})  // EINVAL means that the link has no filters at all.
-      .map([&] { return std::move(found); });
+      .transform([&] { return std::move(found); });
 }
 
 Result<std::vector<Filter>> filters(Socket& socket, const Link& link) {
@@ -213,7 +213,7 @@ Result<std::vector<Filter>> filters(Socket& socket, const Link& link) {
       .send({.what = "list filters of " + link.name,
              .build = query(RTM_GETTFILTER, NLM_F_DUMP, wanted),
              .read = add})
-      .map([&] { return std::move(all); });
+      .transform([&] { return std::move(all); });
 }
 
 }  // namespace meseta::netlink

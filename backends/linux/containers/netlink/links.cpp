@@ -49,7 +49,7 @@ Result<std::vector<Link>> links(Socket& socket) {
       .send({.what = "list links",
              .build = query(RTM_GETLINK, NLM_F_DUMP, ifinfomsg{}),
              .read = each<rtnl_link>([&](rtnl_link* link) { all.push_back(link_of(link)); })})
-      .map([&] { return std::move(all); });
+      .transform([&] { return std::move(all); });
 }
 
 Result<std::optional<Link>> find_link(Socket& socket, const std::string& name) {
@@ -60,7 +60,7 @@ Result<std::optional<Link>> find_link(Socket& socket, const std::string& name) {
              .read = each<rtnl_link>([&](rtnl_link* link) { found = link_of(link); }),
              .ignored_errors = {ENODEV,
                                 ERANGE}})  // ERANGE means that the name is too long for any link.
-      .map([&] { return std::move(found); });
+      .transform([&] { return std::move(found); });
 }
 
 Result<Link> get_link(Socket& socket, const std::string& name) {
@@ -110,7 +110,7 @@ Result<bool> add_wireguard(Socket& socket, const std::string& name) {
     return rtnl_link_build_add_request(link.get(), NLM_F_CREATE | NLM_F_EXCL, to);
   };
   TRY(socket.send({.what = "add link " + name, .build = build, .ignored_errors = {EOPNOTSUPP}}));
-  return find_link(socket, name).map([](const auto& found) { return found.has_value(); });
+  return find_link(socket, name).transform([](const auto& found) { return found.has_value(); });
 }
 
 Result<void> change_link(Socket& socket, const Link& link, const LinkChange& change) {

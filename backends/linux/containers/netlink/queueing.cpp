@@ -65,7 +65,7 @@ Result<std::optional<QdiscState>> find_qdisc(Socket& socket, const Link& link, H
              // EINVAL means that the link has a built-in qdisc, which the kernel does not report.
              .read = each<rtnl_qdisc>([&](rtnl_qdisc* qdisc) { found = state_of(qdisc); }),
              .ignored_errors = {ENOENT, EINVAL}})
-      .map([&] { return std::move(found); });
+      .transform([&] { return std::move(found); });
 }
 
 Result<void> set_qdisc(Socket& socket, const Link& link, const Qdisc& qdisc) {
@@ -94,7 +94,7 @@ Result<std::optional<HtbClass>> find_class(Socket& socket, const Link& link, Han
       .send({.what = "list classes of " + link.name,
              .build = query(RTM_GETTCLASS, NLM_F_DUMP, tcmsg{.tcm_ifindex = link.index}),
              .read = each<rtnl_class>(look)})
-      .map([&] { return found; });
+      .transform([&] { return found; });
 }
 
 Result<void> set_class(Socket& socket, const Link& link, const HtbClass& wanted) {

@@ -49,7 +49,7 @@ Result<std::vector<Route>> list_routes(Socket& socket, bool only_main) {
       .send({.what = "list routes",
              .build = query(RTM_GETROUTE, NLM_F_DUMP, rtmsg{.rtm_family = AF_INET}),
              .read = each<rtnl_route>(add)})
-      .map([&] { return std::move(all); });
+      .transform([&] { return std::move(all); });
 }
 
 Result<void> send_route(Socket& socket, const Route& route, int flags) {
@@ -89,7 +89,7 @@ Result<std::vector<Address>> addresses(Socket& socket, const Link& link) {
       .send({.what = "list addresses of " + link.name,
              .build = query(RTM_GETADDR, NLM_F_DUMP, ifaddrmsg{.ifa_family = AF_INET}),
              .read = each<rtnl_addr>(add)})
-      .map([&] { return std::move(all); });
+      .transform([&] { return std::move(all); });
 }
 
 Result<void> add_address(Socket& socket, const Link& link, const Address& address) {
@@ -137,7 +137,7 @@ Result<std::vector<Neighbour>> neighbours(Socket& socket, const Link& link) {
       .send({.what = "list neighbours of " + link.name,
              .build = query(RTM_GETNEIGH, NLM_F_DUMP, ndmsg{.ndm_family = AF_INET}),
              .read = each<rtnl_neigh>(add)})
-      .map([&] { return std::move(all); });
+      .transform([&] { return std::move(all); });
 }
 
 Result<void> add_neighbour(Socket& socket, const Link& link, const Neighbour& neighbour) {

@@ -30,7 +30,7 @@ Result<std::vector<TcpSocket>> tcp_sockets(TcpSocket::State state) {
       ->send({.what = "list TCP sockets",
               .build = query(TCPDIAG_GETSOCK, NLM_F_DUMP, wanted),
               .read = add})
-      .map([&] { return std::move(all); });
+      .transform([&] { return std::move(all); });
 }
 
 }  // namespace meseta::netlink

@@ -159,7 +159,7 @@ Result<void> RouterKeeper::change_router(const RouterTable::Change& change) {
     TRY(start_relay());
     mtu_ = private_mtu(table_.own_endpoint().ip);
     report_.router = table_.own_router();
-    TRY(tunnel_.public_key().map([&](std::string key) { report_.key = std::move(key); }));
+    TRY(tunnel_.public_key().transform([&](std::string key) { report_.key = std::move(key); }));
   }
   // Update the tunnel first, because a new instance needs its route before connections are sent to
   // it. A failure of the tunnel is returned only at the end, so that it cannot keep outdated rules
@@ -236,7 +236,7 @@ void RouterKeeper::forget_flows(const std::set<Ip>& withdrawn,
     return run_tool(std::move(words));
   };
   static_cast<void>(router_.inside().run([&] {
-    return conntrack({"-L"}).map([&](const std::string& all) {
+    return conntrack({"-L"}).transform([&](const std::string& all) {
       for (const Ip ip : withdrawn) {
         const std::string address = services::ip_text(ip);
         if (all.find("src=" + address + " ") == std::string::npos) continue;

@@ -18,7 +18,7 @@ Result<void> DiskSpace::reserve(std::size_t bytes) {
     return available.has_value();
   };
   make_room(caches(), file_, enough);
-  if (!available && !enough()) return tl::unexpected(available.error());
+  if (!available && !enough()) return std::unexpected(available.error());
   unchecked_ = *available;
   return {};
 }

@@ -22,7 +22,7 @@ namespace {
 // identical.
 constexpr int kLinksMax = 8;
 
-tl::unexpected<Refusal> refuse_file(const std::string& name, const std::string& why) {
+std::unexpected<Refusal> refuse_file(const std::string& name, const std::string& why) {
   return refuse("'" + name + "': " + why);
 }
 

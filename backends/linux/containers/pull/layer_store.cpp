@@ -32,7 +32,7 @@ namespace {
 
 constexpr std::size_t kDigestKindBytes = 7;  // The length of the prefix `sha256:`.
 
-tl::unexpected<Refusal> refuse_path(const std::string& path) {
+std::unexpected<Refusal> refuse_path(const std::string& path) {
   return refuse(path + ": " + strerror(errno));
 }
 
@@ -112,7 +112,7 @@ Result<std::string> LayerStore::make(const std::string& path,
   if (unpacked && rename(draft.c_str(), path.c_str()) != 0) unpacked = refuse_path(path);
   if (unpacked) return path;
   remove_tree(draft);
-  return tl::unexpected(unpacked.error());
+  return std::unexpected(unpacked.error());
 }
 
 // The lock keeps other processes from removing the layers while this process records that they are

@@ -28,7 +28,7 @@ constexpr std::string_view kAufsPrefix = ".wh..wh.";
 constexpr const char* kCapabilities = "security.capability";
 constexpr std::size_t kPathMax = 4096;
 
-tl::unexpected<Refusal> refuse_system() { return refuse(strerror(errno)); }
+std::unexpected<Refusal> refuse_system() { return refuse(strerror(errno)); }
 
 Descriptor open_folder_of_layer(int root, const std::string& path) {
   return open_within(root, path.empty() ? "." : path, O_RDONLY | O_DIRECTORY, RESOLVE_IN_ROOT);

@@ -57,7 +57,7 @@ Result<void> open_archive(const ArchiveReader& reader, NextBytes& next) {
   return {};
 }
 
-tl::unexpected<Refusal> refuse_archive(archive* reader) {
+std::unexpected<Refusal> refuse_archive(archive* reader) {
   const char* const why = archive_error_string(reader);
   return refuse(why == nullptr ? "not an archive" : why);
 }

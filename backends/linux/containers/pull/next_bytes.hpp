@@ -30,6 +30,6 @@ using ArchiveReader = std::unique_ptr<archive, decltype(&archive_free)>;
 // already be set.
 [[nodiscard]] Result<void> open_archive(const ArchiveReader& reader, NextBytes& next);
 // Returns libarchive's last error for `reader` as a failure.
-[[nodiscard]] tl::unexpected<Refusal> refuse_archive(archive* reader);
+[[nodiscard]] std::unexpected<Refusal> refuse_archive(archive* reader);
 
 }  // namespace meseta

@@ -200,7 +200,8 @@ void log_in(const CallParts& parts, const Call& call) {
   change_then(
       parts.keeper, call,
       [=](Accounts& accounts) {
-        return accounts.log_in(asked).map([&](const std::string& name) { *principal = name; });
+        return accounts.log_in(asked).transform(
+            [&](const std::string& name) { *principal = name; });
       },
       [=] {
         call->log(parts.log, *principal + ":" + id_of(hash_of(asked.secret)));

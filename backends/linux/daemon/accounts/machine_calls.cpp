@@ -302,7 +302,7 @@ void add_member(const CallParts& parts, const Call& call) {
       }
       TRY(etcd.add_learner(own));
     }
-    return etcd.members().map([&](Members now) { members = std::move(now); });
+    return etcd.members().transform([&](Members now) { members = std::move(now); });
   };
   with_members(parts, step, [call, own](const ErrorOr<void>& done, const Members& members) {
     call->answer([&](JsonWriter& json) {

@@ -55,8 +55,9 @@ struct MasterUpkeep::Round {
     const auto note = [&](const std::string& what, const Result<void>& done) {
       if (!done) failures.push_back(what + ": " + done.error().message);
     };
-    note("certificates",
-         options.folder.renew_master(options.record, now).map([&](bool any) { renewed = any; }));
+    note("certificates", options.folder.renew_master(options.record, now).transform([&](bool any) {
+      renewed = any;
+    }));
     if (options.record.has_etcd()) note("etcd", defragment_store());
     note("backup", back_up());
   }

@@ -291,11 +291,11 @@ void SchedulerEndpoint::subscribe(api::SchedulerCall call,
   subscription.submit(std::move(subscribe));
 }
 
-tl::expected<SchedulerEndpoint::Subscription*, HttpResponse> SchedulerEndpoint::caller_of(
+std::expected<SchedulerEndpoint::Subscription*, HttpResponse> SchedulerEndpoint::caller_of(
     FrameworkId framework, std::string_view stream_id,
     const std::optional<std::string>& principal) const {
   const auto refusal = [](unsigned status, const std::string& why) {
-    return tl::unexpected(refused(status, why));
+    return std::unexpected(refused(status, why));
   };
   const auto other_stream = [&] {
     return refusal(400, std::string(api::kOtherStreamText) + " the framework's current stream");

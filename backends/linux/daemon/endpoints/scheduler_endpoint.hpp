@@ -54,7 +54,7 @@ class SchedulerEndpoint {
   void subscribe(api::SchedulerCall call, const std::shared_ptr<HttpExchange>& exchange);
   // Returns the framework's current subscription if the stream id and the principal of a call match
   // it. Otherwise returns the error response for the client.
-  [[nodiscard]] tl::expected<Subscription*, HttpResponse> caller_of(
+  [[nodiscard]] std::expected<Subscription*, HttpResponse> caller_of(
       FrameworkId framework, std::string_view stream_id,
       const std::optional<std::string>& principal) const;
   [[nodiscard]] HttpResponse update(api::SchedulerCall call, Subscription& caller,

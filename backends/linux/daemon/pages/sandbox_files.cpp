@@ -283,24 +283,24 @@ std::vector<std::string> user_names(const std::set<unsigned>& users) {
 
 // Parses the query parameter `name` as a number that is -1 or greater, and returns `otherwise` if
 // the parameter is absent. Returns a 400 response, which mentions `unit`, if the value is invalid.
-tl::expected<std::int64_t, HttpResponse> parameter_number(const HttpRequest& request,
-                                                          const std::string& name,
-                                                          std::int64_t otherwise,
-                                                          const std::string& unit = "bytes") {
+std::expected<std::int64_t, HttpResponse> parameter_number(const HttpRequest& request,
+                                                           const std::string& name,
+                                                           std::int64_t otherwise,
+                                                           const std::string& unit = "bytes") {
   const std::string text = request.parameter(name);
   std::int64_t number = otherwise;
   const char* const end = text.data() + text.size();
   const auto [rest, error] = std::from_chars(text.data(), end, number);
   if (text.empty() || (error == std::errc{} && rest == end && number >= -1)) return number;
-  return tl::unexpected(
+  return std::unexpected(
       refused(400, name + ": '" + text + "': expected a number of " + unit + ", or -1"));
 }
 
-tl::expected<Found, HttpResponse> find_log(const std::vector<std::string>& logs,
-                                           const std::string& path, const Approver& reader) {
-  if (!reader.permits({})) return tl::unexpected(refused(403, "Not authorized to read the log"));
+std::expected<Found, HttpResponse> find_log(const std::vector<std::string>& logs,
+                                            const std::string& path, const Approver& reader) {
+  if (!reader.permits({})) return std::unexpected(refused(403, "Not authorized to read the log"));
   if (!has_log_file()) {
-    return tl::unexpected(refused(404, "There is no log file; start the daemon with --log-dir"));
+    return std::unexpected(refused(404, "There is no log file; start the daemon with --log-dir"));
   }
   Found found;
   if (std::find(logs.begin(), logs.end(), path) != logs.end()) {
@@ -310,15 +310,15 @@ tl::expected<Found, HttpResponse> find_log(const std::vector<std::string>& logs,
   if (found.file.get() >= 0 && fstat(found.file.get(), &found.status) == 0 &&
       S_ISREG(found.status.st_mode))
     return found;
-  return tl::unexpected(refused(404, "Unknown file: " + path));
+  return std::unexpected(refused(404, "Unknown file: " + path));
 }
 
 // Opens the file or folder at `path`, which must be of the given `kind` (S_IFREG or S_IFDIR), and
 // checks that the reader may access it. Returns the error response for the client on failure.
-tl::expected<Found, HttpResponse> find_file(const std::vector<std::string>& works,
-                                            const std::string& path, mode_t kind,
-                                            const Approver& reader) {
-  if (path.empty()) return tl::unexpected(refused(400, "Expected the parameter path"));
+std::expected<Found, HttpResponse> find_file(const std::vector<std::string>& works,
+                                             const std::string& path, mode_t kind,
+                                             const Approver& reader) {
+  if (path.empty()) return std::unexpected(refused(400, "Expected the parameter path"));
   for (const std::string& work : works) {
     for (const Place& place : places_in(work, path)) {
       Found found = open_in(work, place);
@@ -328,13 +328,13 @@ tl::expected<Found, HttpResponse> find_file(const std::vector<std::string>& work
       }
       for (const std::string& user : user_names(found.users)) {
         if (reader.permits({.value = Text(user), .container = {}})) continue;
-        return tl::unexpected(
+        return std::unexpected(
             refused(403, "Not authorized to access sandboxes of user '" + user + "'"));
       }
       return found;
     }
   }
-  return tl::unexpected(
+  return std::unexpected(
       refused(404, (kind == S_IFDIR ? "Unknown folder: " : "Unknown file: ") + path));
 }
 
@@ -411,9 +411,9 @@ HttpResponse SandboxFiles::read(const HttpRequest& request, const Approver& read
   return json_response(json_object(fields));
 }
 
-tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::string& path,
-                                                                  Range range,
-                                                                  const Approver& reader) const {
+std::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::string& path,
+                                                                   Range range,
+                                                                   const Approver& reader) const {
   const auto found =
       is_log(path) ? find_log(logs(), path, reader) : find_file(works_, path, S_IFREG, reader);
   TRY(found);
@@ -463,7 +463,7 @@ HttpResponse SandboxFiles::browse(const HttpRequest& request, const Approver& re
   return json_response(std::move(body));
 }
 
-tl::expected<std::vector<api::FileEntry>, HttpResponse> SandboxFiles::entries(
+std::expected<std::vector<api::FileEntry>, HttpResponse> SandboxFiles::entries(
     std::string path, const Approver& reader) const {
   auto found = find_file(works_, path, S_IFDIR, reader);
   TRY(found);

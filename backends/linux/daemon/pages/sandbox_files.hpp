@@ -101,9 +101,9 @@ class SandboxFiles {
   };
   // part() and entries() return the data that read() and browse() show, or the error response for
   // the client.
-  [[nodiscard]] tl::expected<Part, HttpResponse> part(const std::string& path, Range range,
-                                                      const Approver& reader) const;
-  [[nodiscard]] tl::expected<std::vector<api::FileEntry>, HttpResponse> entries(
+  [[nodiscard]] std::expected<Part, HttpResponse> part(const std::string& path, Range range,
+                                                       const Approver& reader) const;
+  [[nodiscard]] std::expected<std::vector<api::FileEntry>, HttpResponse> entries(
       std::string path, const Approver& reader) const;
 
   // A sandbox as list() returns it. list() returns the latest sandbox of each running executor of

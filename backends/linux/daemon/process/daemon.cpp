@@ -411,10 +411,10 @@ void Daemon::authenticate(HttpRequest& head,
   const accounts::Route* const route = &access_.route(head);
   if (head.by_socket_file && options_.executor_socket) {
     if (const auto refusal = restrict_to_executors(*route, head))
-      return admit(*route, head, tl::unexpected(*refusal), decided);
+      return admit(*route, head, std::unexpected(*refusal), decided);
   }
   if (const auto refusal = sites_.refusal(head))
-    return admit(*route, head, tl::unexpected(*refusal), decided);
+    return admit(*route, head, std::unexpected(*refusal), decided);
   if (const auto message = MessageHead::of(head)) return decided(messenger_->admit(*message, head));
   if (transfers_ && route->handler == accounts::Handler::Transfers)
     return decided(transfers_->admission(head));
@@ -422,7 +422,7 @@ void Daemon::authenticate(HttpRequest& head,
   if (gate_ != nullptr) {
     const auto refusal =
         local_master_ ? local_master_->admit(*route, head) : gate_->admit(*route, head);
-    if (refusal) return admit(*route, head, tl::unexpected(*refusal), decided);
+    if (refusal) return admit(*route, head, std::unexpected(*refusal), decided);
     return admit(*route, head, head.principal, decided);
   }
   authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& identity) {

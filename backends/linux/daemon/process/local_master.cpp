@@ -291,7 +291,7 @@ std::function<void()> LocalMaster::prepare(const Election::Mandate& mandate) {
   claim_ = std::make_shared<Claim>(
       Claim{store_.registry(mandate), mandate.lock, services_.reactor.clock().now()});
   return [claim = claim_, folder = options_.work, wanted = options_.cluster_id] {
-    claim->registry->claim({wanted, read_identity(folder), claim->begun}).swap(claim->content);
+    claim->content = claim->registry->claim({wanted, read_identity(folder), claim->begun});
   };
 }
 

@@ -36,7 +36,7 @@ std::optional<EtcdUsage> EtcdUsage::query(const StoreAccess& access) {
   std::optional<EtcdUsage> fullest;
   for (const std::string& server : access.url.servers) {
     const auto page = HttpClient::create(server, {.tls = access.tls}, {.answer = seconds(1)})
-                          .and_then([](const HttpClient& client) {
+                          .and_then([](const HttpClient& client) -> Result<HttpResponse> {
                             return client.ask({.method = "GET", .path = "/metrics"});
                           });
     const auto usage = page ? parse(page->body) : std::nullopt;

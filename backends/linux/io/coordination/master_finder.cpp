@@ -68,7 +68,7 @@ std::vector<ProbedMaster> MasterFinder::race(const std::string& first, Duration 
 
 // Probes the known masters in rounds, and reads the store between the rounds. The time limit
 // doubles with each round, because a leader that has not answered may only be slow.
-tl::expected<std::string, MasterFinder::NoLeader> MasterFinder::leader(Duration patience) {
+std::expected<std::string, MasterFinder::NoLeader> MasterFinder::leader(Duration patience) {
   if (!has_other_masters()) return options_.addresses.front();
   const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(patience.ns);
   for (Duration limit = options_.addresses.empty() ? std::min(kFirstRace, patience) : patience;;) {
@@ -78,7 +78,7 @@ tl::expected<std::string, MasterFinder::NoLeader> MasterFinder::leader(Duration 
     const Duration left{std::chrono::nanoseconds(end - std::chrono::steady_clock::now()).count()};
     const auto is_silent = [](const ProbedMaster& master) { return master.silent; };
     if (left < kLeaderHeadStart || std::none_of(masters.begin(), masters.end(), is_silent)) {
-      return tl::unexpected(no_leader_error(masters));
+      return std::unexpected(no_leader_error(masters));
     }
     limit = std::min(limit * 2, left);
   }

@@ -51,7 +51,7 @@ class MasterFinder : public std::enable_shared_from_this<MasterFinder> {
 
   // Returns the address of the leader. The most recently found leader is probed first. The search
   // takes the whole of `patience` only if some master does not answer.
-  [[nodiscard]] tl::expected<std::string, NoLeader> leader(Duration patience);
+  [[nodiscard]] std::expected<std::string, NoLeader> leader(Duration patience);
   // Moves `address` to the end of the search order. Call it when a request to that master has
   // failed.
   void put_last(const std::string& address);

@@ -23,7 +23,7 @@ void AsyncDownload::begin(const std::string& address, const std::string& target,
                        answered = std::move(answered)](const Result<void>& head) {
     if (!*wanted) return;
     connection->socket()->expires_never();
-    answered(head.map([&] { return connection->status(); }));
+    answered(head.transform([&] { return connection->status(); }));
   };
   const HttpRequest request{.method = "GET", .path = target, .headers = {{"Connection", "close"}}};
   connection_->socket()->expires_after(silence_max_);
@@ -41,7 +41,7 @@ void AsyncDownload::read(std::function<void(Result<std::string>)> done) {
                  done = std::move(done)](const Result<void>& got) {
     if (!*wanted) return;
     connection->socket()->expires_never();
-    done(got.map([&] { return std::exchange(connection->body(), {}); }));
+    done(got.transform([&] { return std::exchange(connection->body(), {}); }));
   };
   if (is_complete()) return reactor_.post([finish] { finish({}); });
   connection_->socket()->expires_after(silence_max_);

@@ -53,7 +53,7 @@ void Authenticator::identify(const HttpRequest& request, Identified identified) 
   const auto known = known_.find(credential->principal);
   if (known != known_.end() && known->second == digest) return identified(credential->principal);
   if (!attempts_.contains(digest)) {
-    if (queue_.size() == kWaitingMax) return identified(tl::unexpected(too_many_logins()));
+    if (queue_.size() == kWaitingMax) return identified(std::unexpected(too_many_logins()));
     attempts_[digest].credential = *credential;
     queue_.push_back(digest);
     if (queue_.size() == 1) verify_next();

@@ -34,7 +34,7 @@ class Authenticator {
 
   // The result of authentication: the client's principal, or no principal if the credential is
   // missing or invalid. An error holds the response to send to the client.
-  using Identity = tl::expected<std::optional<std::string>, HttpResponse>;
+  using Identity = std::expected<std::optional<std::string>, HttpResponse>;
   using Identified = std::function<void(const Identity&)>;
 
   // The authenticator must stay alive as long as the reactor runs. If `file` is set, its

@@ -57,7 +57,7 @@ Result<ExecutorTokens> ExecutorTokens::load_or_create(const std::string& folder)
   auto key = read_key(path);
   if (key && key->empty()) {
     key = new_secret() + new_secret();
-    if (auto done = write_durably(path, *key); !done) key = tl::unexpected(done.error());
+    if (auto done = write_durably(path, *key); !done) key = std::unexpected(done.error());
   }
   if (!key) return refuse(path + ": " + key.error().message);
   return ExecutorTokens(*std::move(key));

@@ -193,7 +193,7 @@ std::function<void()> dial(Reactor& reactor, const std::string& address, const C
   const auto answered = [connection, notify](const Result<void>& head) {
     if (!head) {
       connection->socket()->close();
-      return notify(tl::unexpected(head.error()), {}, 0);
+      return notify(std::unexpected(head.error()), {}, 0);
     }
     if (connection->head().status != 101) return report_refusal(connection, notify);
     // No frame can be left in the HTTP read buffer, because the server sends nothing after the

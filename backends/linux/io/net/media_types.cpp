@@ -61,18 +61,19 @@ std::string_view media_type(api::Encoding encoding) {
   return encoding == api::Encoding::Json ? kJson : kProtobuf;
 }
 
-tl::expected<api::Encoding, HttpResponse> encoding_of(const HttpRequest& request,
-                                                      const std::string& header) {
+std::expected<api::Encoding, HttpResponse> encoding_of(const HttpRequest& request,
+                                                       const std::string& header) {
   std::string_view rest = request.header(header);
   // Parameters after the `;` are ignored, because neither supported type has any.
   const std::string_view type = take_until(';', rest);
   if (equals_ignoring_case(type, kJson)) return api::Encoding::Json;
   if (equals_ignoring_case(type, kProtobuf)) return api::Encoding::Protobuf;
   if (type.empty())
-    return tl::unexpected(refused(
+    return std::unexpected(refused(
         400, "The " + header + " is missing: expected application/json or application/x-protobuf"));
-  return tl::unexpected(refused(415, header + ": '" + std::string(type) +
-                                         "': expected application/json or application/x-protobuf"));
+  return std::unexpected(
+      refused(415, header + ": '" + std::string(type) +
+                       "': expected application/json or application/x-protobuf"));
 }
 
 std::optional<api::Encoding> accepted_encoding(std::string_view accept) {
@@ -81,13 +82,13 @@ std::optional<api::Encoding> accepted_encoding(std::string_view accept) {
   return std::nullopt;
 }
 
-tl::expected<CallEncodings, HttpResponse> call_encodings(const HttpRequest& request) {
-  if (request.method != "POST") return tl::unexpected(wrong_method(request, "POST"));
+std::expected<CallEncodings, HttpResponse> call_encodings(const HttpRequest& request) {
+  if (request.method != "POST") return std::unexpected(wrong_method(request, "POST"));
   const auto call = encoding_of(request);
   TRY(call);
   const auto answer = accepted_encoding(request.header_list("Accept"));
   if (answer) return CallEncodings{*call, *answer};
-  return tl::unexpected(
+  return std::unexpected(
       refused(406, "The Accept header allows neither application/json nor application/x-protobuf"));
 }
 

@@ -15,7 +15,7 @@ namespace meseta {
 
 // Returns the encoding that `header` gives for the request's body. An error holds the response to
 // send to the client.
-[[nodiscard]] tl::expected<api::Encoding, HttpResponse> encoding_of(
+[[nodiscard]] std::expected<api::Encoding, HttpResponse> encoding_of(
     const HttpRequest& request, const std::string& header = "Content-Type");
 
 // Returns the encoding that an Accept header allows: JSON if it allows both encodings, and nothing
@@ -28,7 +28,7 @@ struct CallEncodings {
 };
 // Returns the encodings of an operator API call and of its response. The request must be a POST. An
 // error holds the response to send to the client.
-[[nodiscard]] tl::expected<CallEncodings, HttpResponse> call_encodings(const HttpRequest& request);
+[[nodiscard]] std::expected<CallEncodings, HttpResponse> call_encodings(const HttpRequest& request);
 
 [[nodiscard]] HttpResponse encoded_response(std::string body, api::Encoding encoding);
 // Returns a response with status 405. `allowed` lists the permitted methods, as in `GET, PUT`.

@@ -25,7 +25,7 @@ AuthenticationRequest shown_to_module(const HttpRequest& request) {
 void ModuleAuthenticator::identify(const HttpRequest& request,
                                    Authenticator::Identified identified) {
   if (!module_) return identified(std::nullopt);
-  if (waiting_ == kWaitingMax) return identified(tl::unexpected(too_many_logins()));
+  if (waiting_ == kWaitingMax) return identified(std::unexpected(too_many_logins()));
   ++waiting_;
   const auto found = std::make_shared<Result<std::optional<std::string>>>();
   reactor_.run_in_background(
@@ -39,7 +39,7 @@ void ModuleAuthenticator::identify(const HttpRequest& request,
         HttpResponse answer =
             refused(401, "The credentials are invalid: " + found->error().message);
         answer.headers.emplace_back("WWW-Authenticate", "Basic realm=\"meseta\"");
-        identified(tl::unexpected(std::move(answer)));
+        identified(std::unexpected(std::move(answer)));
       });
 }
 

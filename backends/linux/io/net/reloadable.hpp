@@ -34,7 +34,7 @@ class Reloadable {
   // is kept.
   [[nodiscard]] Result<void> reload() {
     auto read = read_(*get());
-    if (!read) return tl::unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     auto value = std::make_shared<const T>(*std::move(read));
     const std::lock_guard lock(mutex_);
     value_.swap(value);

@@ -34,7 +34,7 @@ class Socket : public std::enable_shared_from_this<Socket> {
   using executor_type = boost::asio::io_context::executor_type;
   using Native = boost::asio::basic_stream_socket<Protocol, executor_type>;
   using Clock = std::chrono::steady_clock;
-  using Done = std::function<void(boost::system::error_code, std::size_t)>;
+  using Done = std::move_only_function<void(boost::system::error_code, std::size_t)>;
   using Ready = std::function<void(Result<void>)>;
 
   // If `tls` is null, the connection is not encrypted.
@@ -99,13 +99,11 @@ class Socket : public std::enable_shared_from_this<Socket> {
 
   template <class Buffers, class Handler>
   void async_read_some(const Buffers& buffers, Handler&& handler) {
-    read_some(parts_of<boost::asio::mutable_buffer>(buffers),
-              shared(std::forward<Handler>(handler)));
+    read_some(parts_of<boost::asio::mutable_buffer>(buffers), std::forward<Handler>(handler));
   }
   template <class Buffers, class Handler>
   void async_write_some(const Buffers& buffers, Handler&& handler) {
-    write_some(parts_of<boost::asio::const_buffer>(buffers),
-               shared(std::forward<Handler>(handler)));
+    write_some(parts_of<boost::asio::const_buffer>(buffers), std::forward<Handler>(handler));
   }
 
  private:
@@ -124,16 +122,6 @@ class Socket : public std::enable_shared_from_this<Socket> {
       if (const Buffer buffer(*at); buffer.size() > 0) *part++ = buffer;
     }
     return parts;
-  }
-
-  // Moves `handler` into a shared pointer, because Asio handlers are move-only but std::function
-  // must be copyable.
-  template <class Handler>
-  static Done shared(Handler&& handler) {
-    auto kept = std::make_shared<std::decay_t<Handler>>(std::forward<Handler>(handler));
-    return [kept](boost::system::error_code error, std::size_t size) {
-      std::move (*kept)(error, size);
-    };
   }
 
   void connect_to(const std::vector<Protocol::endpoint>& endpoints, Ready ready);

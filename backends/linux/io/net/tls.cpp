@@ -27,7 +27,7 @@ Result<void> check_key(const std::string& path) {
   return refuse(path + ": other users can access the key; run `chmod o= " + path + "`");
 }
 
-tl::unexpected<Refusal> bad_pem_file(const std::string& path, error_code error) {
+std::unexpected<Refusal> bad_pem_file(const std::string& path, error_code error) {
   const auto code = static_cast<unsigned>(error.value());
   return refuse(
       path + ": " +

@@ -94,7 +94,7 @@ void TlsStream::run(Step step, Socket::Done done) {
   const int reason = result > 0 ? SSL_ERROR_NONE : SSL_get_error(ssl_.get(), result);
   if (reason != SSL_ERROR_WANT_READ && reason != SSL_ERROR_WANT_WRITE) {
     return asio::post(socket_.get_executor(), [done = std::move(done), error = error_of(reason),
-                                               size] { done(error, error ? 0 : size); });
+                                               size]() mutable { done(error, error ? 0 : size); });
   }
   socket_.async_wait(
       reason == SSL_ERROR_WANT_READ ? asio::socket_base::wait_read : asio::socket_base::wait_write,

@@ -163,7 +163,7 @@ void ServicesScheduler::answer_requests() {
     if (answers.size() == kAnswersMax) answers.erase(answers.begin());
     answers.push_back({id, !done, done ? *done : done.error().message});
     if (done) answers.back().effects = tenure_->policy->state().effects;
-    if (!done && id == options_.own_request) end(tl::unexpected(done.error()));
+    if (!done && id == options_.own_request) end(std::unexpected(done.error()));
   }
   if (ids.empty()) return;
   if (auto stored = store(); !stored) return end(std::move(stored));

@@ -167,7 +167,7 @@ void ChangeRequests::add(Request asked, const std::shared_ptr<HttpExchange>& exc
 void ChangeRequests::begin(const Job& job) {
   in_background(
       [job, agreement = key_agreement_()] {
-        read_services_request(job->space, job->verb, job->body).swap(job->request);
+        job->request = read_services_request(job->space, job->verb, job->body);
         if (job->request) job->notes = unmark_without_key(agreement, job->request->change.stack);
       },
       [this, job] {

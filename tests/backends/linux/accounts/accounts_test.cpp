@@ -191,16 +191,10 @@ RC_GTEST_PROP(AccountEntries, TheStoredChangesAddUpToTheAccounts, ()) {
         [&] { return now.remove(name); },
         [&] { return now.remove(machine_principal(name)); },
         [&] { return now.revoke(id_of(hash_of(name))); },
-        [&] {
-          return now.invite({hash_of(name), Role::Agent, name, kTokenEnd, 2}, step);
-        },
-        [&] {
-          return now.invite({hash_of(name), Role::Master, "", kTokenEnd, 1}, step);
-        },
-        [&] { return now.log_in(asked).map([](auto&&) {}); },
-        [&] {
-          return now.join(asked, name, {"10.0.0.1", port}).map([](auto&&) {});
-        }};
+        [&] { return now.invite({hash_of(name), Role::Agent, name, kTokenEnd, 2}, step); },
+        [&] { return now.invite({hash_of(name), Role::Master, "", kTokenEnd, 1}, step); },
+        [&] { return now.log_in(asked).transform([](auto&&) {}); },
+        [&] { return now.join(asked, name, {"10.0.0.1", port}).transform([](auto&&) {}); }};
     const bool done =
         edits[*rc::gen::resize(100, rc::gen::inRange<std::size_t>(0, std::size(edits)))]()
             .has_value();

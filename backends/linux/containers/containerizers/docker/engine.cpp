@@ -107,7 +107,7 @@ Result<DockerEngine::Answer> DockerEngine::finish(HttpCall& call) const {
   return Answer{call.status(), call.take()};
 }
 
-tl::unexpected<Refusal> DockerEngine::with_socket_prefix(const Refusal& error) const {
+std::unexpected<Refusal> DockerEngine::with_socket_prefix(const Refusal& error) const {
   return refuse("the Docker engine at " + socket_ + ": " + error.message);
 }
 

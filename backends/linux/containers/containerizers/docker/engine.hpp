@@ -76,7 +76,7 @@ class DockerEngine {
   [[nodiscard]] Result<void> negotiate();
 
   // Returns `error` with a prefix that names the engine's socket.
-  [[nodiscard]] tl::unexpected<Refusal> with_socket_prefix(const Refusal& error) const;
+  [[nodiscard]] std::unexpected<Refusal> with_socket_prefix(const Refusal& error) const;
 
   std::string socket_;
   WaitLimit wait_limit_;

@@ -14,10 +14,10 @@ bool ContainerAccess::is_open_to_all() const {
          *master_acls_ == Acls();
 }
 
-tl::expected<Subject, HttpResponse> ContainerAccess::authenticate(
+std::expected<Subject, HttpResponse> ContainerAccess::authenticate(
     const HttpRequest& request) const {
   const Security::ContainerClients& clients = security_.containers;
-  const auto forbidden = [](const std::string& why) { return tl::unexpected(refused(403, why)); };
+  const auto forbidden = [](const std::string& why) { return std::unexpected(refused(403, why)); };
   if (const auto container = executors_.container_of(request)) {
     if (clients.executors || is_open_to_all())
       return Subject{.claims = {Label{Text("cid"), Text(*container)}}};
@@ -33,7 +33,7 @@ tl::expected<Subject, HttpResponse> ContainerAccess::authenticate(
   }
   const accounts::RouteAccess access(security_, accounts::Server::Agent);
   if (auto no = access.refusal(accounts::RequiredRight::Principal, request))
-    return tl::unexpected(*no);
+    return std::unexpected(*no);
   if (clients.all || clients.admins.contains(request.principal.value_or("")))
     return subject_of(request);
   return forbidden(

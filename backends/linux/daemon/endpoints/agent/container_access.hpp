@@ -35,7 +35,7 @@ class ContainerAccess {
 
   // Returns the client's identity if the client may make container calls at all. Otherwise returns
   // the error response for the client.
-  [[nodiscard]] tl::expected<Subject, HttpResponse> authenticate(const HttpRequest& request) const;
+  [[nodiscard]] std::expected<Subject, HttpResponse> authenticate(const HttpRequest& request) const;
 
   // Returns a 403 response if `caller` may not make the call, and nullopt otherwise. `user` is the
   // user of the container that the call names or, for the launch of a nested container, the user of

@@ -19,15 +19,14 @@ HttpResponse container_response(unsigned status, const api::ContainerPath& path,
   return refused(status, "The container " + api::path_text(path) + " " + what);
 }
 
-tl::expected<StreamFormat, HttpResponse> answer_format(const api::AgentCall& call,
-                                                       const HttpRequest& request) {
+std::expected<StreamFormat, HttpResponse> answer_format(const api::AgentCall& call,
+                                                        const HttpRequest& request) {
   if (call.type == ContainerCallType::LaunchSession ||
       call.type == ContainerCallType::AttachOutput) {
     return stream_format(request);
   }
-  return call_encodings(request).map([](CallEncodings both) {
-    return StreamFormat{both.answer, {}};
-  });
+  return call_encodings(request).transform(
+      [](CallEncodings both) { return StreamFormat{both.answer, {}}; });
 }
 
 void answer_at_end(NamedContainer& container, bool older_form, api::Encoding encoding,
@@ -95,7 +94,7 @@ void ContainerCalls::attach_input(const HttpRequest& head, const Exchange& excha
   if (!encoding) return exchange->answer(encoding.error());
   const auto find_it = [this, caller, owners = head.owners](const api::AgentCall& call) -> Found {
     if (auto denied = denial_for_team(owners, false, call))
-      return tl::unexpected(*std::move(denied));
+      return std::unexpected(*std::move(denied));
     return find(*caller, call);
   };
   std::make_shared<InputFeed>(exchange, *encoding, find_it)->process_records();
@@ -140,21 +139,21 @@ ContainerCalls::Found ContainerCalls::find(const Subject& caller, const api::Age
   api::ContainerPath path = call.container;
   if (call.launch) path.pop_back();
   Container container = containers_.find(path);
-  if (!container) return tl::unexpected(container_response(404, path, "is unknown"));
+  if (!container) return std::unexpected(container_response(404, path, "is unknown"));
   // An operator may have started a container as another user inside an executor's container. The
   // executor, which is the only kind of caller with claims, must not get access to that user.
   if (!caller.claims.empty() && container->other_user) {
-    return tl::unexpected(container_response(403, path, "runs as a user chosen by an operator"));
+    return std::unexpected(container_response(403, path, "runs as a user chosen by an operator"));
   }
   if (auto denied = access_.denial(caller, call, container->user))
-    return tl::unexpected(*std::move(denied));
+    return std::unexpected(*std::move(denied));
   const bool can_wait = call.type == ContainerCallType::Wait ||
                         (call.type == ContainerCallType::Kill && call.signal == SIGKILL);
   if (container->init == 0 && !container->end && !can_wait) {
-    return tl::unexpected(container_response(409, path, "is still being launched"));
+    return std::unexpected(container_response(409, path, "is still being launched"));
   }
   if (container->end && (call.launch || call.type == ContainerCallType::Kill)) {
-    return tl::unexpected(container_response(404, path, "has ended"));
+    return std::unexpected(container_response(404, path, "has ended"));
   }
   return container;
 }
@@ -166,16 +165,16 @@ ContainerCalls::Found ContainerCalls::launch(const Subject& caller, api::AgentCa
     parent = find(caller, call);
     if (!parent) return parent;
   } else if (auto denied = access_.denial(caller, call, containers_.user_of(*call.launch))) {
-    return tl::unexpected(*std::move(denied));
+    return std::unexpected(*std::move(denied));
   }
   if (const Container same = containers_.find(call.container); same && !same->end) {
-    return tl::unexpected(container_response(call.type == ContainerCallType::Launch ? 202 : 409,
-                                             call.container, "is already running"));
+    return std::unexpected(container_response(call.type == ContainerCallType::Launch ? 202 : 409,
+                                              call.container, "is already running"));
   }
   if (containers_.running().size() >= NamedContainers::kRunningMax) {
-    return tl::unexpected(refused(503, "Too many nested and standalone containers; at most " +
-                                           std::to_string(NamedContainers::kRunningMax) +
-                                           " can run"));
+    return std::unexpected(refused(503, "Too many nested and standalone containers; at most " +
+                                            std::to_string(NamedContainers::kRunningMax) +
+                                            " can run"));
   }
   // For an executor, clear the requested user so that the container inherits the user that its
   // parent really runs as. That can be the user of the parent's image, even if the parent's user is

@@ -31,7 +31,7 @@ class ContainerCalls {
 
  private:
   using Container = NamedContainers::Container;
-  using Found = tl::expected<Container, HttpResponse>;
+  using Found = std::expected<Container, HttpResponse>;
 
   using Owners = decltype(HttpRequest::owners);
 

@@ -22,7 +22,7 @@ class InputFeed : public std::enable_shared_from_this<InputFeed> {
  public:
   // A function that returns the container that the first record names, or the error response for
   // the client.
-  using Find = std::function<tl::expected<std::shared_ptr<NamedContainer>, HttpResponse>(
+  using Find = std::function<std::expected<std::shared_ptr<NamedContainer>, HttpResponse>(
       const api::AgentCall&)>;
 
   InputFeed(std::shared_ptr<HttpExchange> exchange, api::Encoding encoding, Find find)

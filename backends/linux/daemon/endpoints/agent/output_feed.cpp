@@ -9,12 +9,12 @@ namespace meseta {
 
 // Older clients put the media type of the individual records into the Accept header, instead of
 // application/recordio. They get the same stream with different headers.
-tl::expected<StreamFormat, HttpResponse> stream_format(const HttpRequest& request) {
+std::expected<StreamFormat, HttpResponse> stream_format(const HttpRequest& request) {
   const std::string accept = request.header_list("Accept");
   const bool framed = accept.find(api::kRecordIoType) != std::string_view::npos;
   const auto encoding = accepted_encoding(framed ? request.header_list("Message-Accept") : accept);
   if (!encoding) {
-    return tl::unexpected(
+    return std::unexpected(
         refused(406,
                 "The answer is a stream: expected Accept: application/recordio, and "
                 "Message-Accept: application/json or application/x-protobuf"));

@@ -22,7 +22,7 @@ struct StreamFormat {
 };
 // Chooses the format of the output stream from the request's Accept and Message-Accept headers.
 // Returns a 406 response if the client accepts no supported format.
-[[nodiscard]] tl::expected<StreamFormat, HttpResponse> stream_format(const HttpRequest& request);
+[[nodiscard]] std::expected<StreamFormat, HttpResponse> stream_format(const HttpRequest& request);
 
 class OutputFeed : public std::enable_shared_from_this<OutputFeed> {
  public:

@@ -12,8 +12,8 @@ namespace {
 
 // Returns the error for a saved setting that cannot be read. The master must not fall back to the
 // flag's value, because that could restore permissions that an operator has revoked.
-tl::unexpected<Refusal> damaged_setting(const std::string& folder, const SavedSetting& setting,
-                                        const Refusal& why) {
+std::unexpected<Refusal> damaged_setting(const std::string& folder, const SavedSetting& setting,
+                                         const Refusal& why) {
   if (folder.empty()) {
     return refuse("the saved " + setting.name + ": " + why.message +
                   "; change the flag's value so that it overrides the saved setting");

@@ -92,7 +92,7 @@ EtcdAnswer etcd_answer(unsigned status, std::string body) {
     if (!known.message.empty()) failure.message = known.message;
     break;
   }
-  return tl::unexpected(std::move(failure));
+  return std::unexpected(std::move(failure));
 }
 
 EtcdAnswer no_etcd_answer(std::string why) {
@@ -103,7 +103,7 @@ EtcdAnswer no_etcd_answer(std::string why) {
              why.find("certificate") != std::string::npos) {
     why += "; etcd needs a --store-cert-file that it trusts";
   }
-  return tl::unexpected(EtcdFailure{.message = std::move(why), .answered = false});
+  return std::unexpected(EtcdFailure{.message = std::move(why), .answered = false});
 }
 
 }  // namespace meseta

@@ -26,7 +26,7 @@ struct EtcdFailure {
   bool answered = true;
 };
 
-using EtcdAnswer = tl::expected<std::string, EtcdFailure>;
+using EtcdAnswer = std::expected<std::string, EtcdFailure>;
 
 [[nodiscard]] EtcdAnswer etcd_answer(unsigned status, std::string body);
 // Returns the failure for a call that got no response. `why` is the connection's error message.

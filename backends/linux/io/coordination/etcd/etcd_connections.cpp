@@ -189,7 +189,7 @@ class EtcdConnections::Race {
               [](const Lane& a, const Lane& b) { return a.server < b.server; });
     EtcdFailure all{.answered = answered_};
     for (const Lane& lane : lanes_) all.message += (all.message.empty() ? "" : "; ") + lane.error;
-    return {(plan_.first + 1) % owner_.idle_.size(), tl::unexpected(std::move(all))};
+    return {(plan_.first + 1) % owner_.idle_.size(), std::unexpected(std::move(all))};
   }
 
   EtcdConnections& owner_;

@@ -99,7 +99,7 @@ EtcdAnswer EtcdGateway::send(const std::string& call, const std::string& request
     if (answer) return answer;
     const EtcdFailure failure = with_advice(answer.error());
     if (failure.kind != EtcdFailure::Kind::NeedsLogin || logins == kLoginsInCallMax) {
-      return tl::unexpected(failure);
+      return std::unexpected(failure);
     }
     const std::lock_guard lock(mutex_);
     if (login_ && login_->has_value() && **login_ == *used) login_.reset();

@@ -119,7 +119,8 @@ Result<PullOutcome> pull_once(const std::string& target, const std::string& logi
     }
   }
   if (call->status() / 100 == 2) return end;
-  return engine.finish(*call).map([](const auto& answer) { return PullOutcome{answer.message()}; });
+  return engine.finish(*call).transform(
+      [](const auto& answer) { return PullOutcome{answer.message()}; });
 }
 
 Result<PullOutcome> pull_with_retries(const std::string& target, const std::string& login,

@@ -31,7 +31,7 @@ std::string path_of_descriptor(const Descriptor& file) {
 
 }  // namespace
 
-tl::unexpected<Refusal> ImageVolumes::Folder::refusal(const std::string& why) const {
+std::unexpected<Refusal> ImageVolumes::Folder::refusal(const std::string& why) const {
   if (is_subpath) return refuse("the subpath " + inner + " at " + target + ": " + why);
   return refuse("the image has a volume at " + target + ", whose files cannot be kept in " +
                 mount_target + ": " + why + "; mount the data at " + target + " itself");

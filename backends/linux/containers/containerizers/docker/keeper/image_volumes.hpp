@@ -49,7 +49,7 @@ class ImageVolumes {
     // declares.
     bool is_subpath = false;
 
-    [[nodiscard]] tl::unexpected<Refusal> refusal(const std::string& why) const;
+    [[nodiscard]] std::unexpected<Refusal> refusal(const std::string& why) const;
     [[nodiscard]] Result<void> fill(const std::string& request, const ContainerPlan& plan,
                                     const std::string& draft, DockerEngine& engine);
   };

@@ -178,7 +178,7 @@ std::vector<std::string> secret_words() {
 
 // Returns the error of a failed request, with the words of a sensitive command hidden. The engine's
 // message may quote the command, and is written to disk.
-tl::unexpected<Refusal> failure_of(const Result<DockerEngine::Answer>& answer) {
+std::unexpected<Refusal> failure_of(const Result<DockerEngine::Answer>& answer) {
   return refuse(hide_words(answer ? answer->message() : answer.error().message, secret_words()));
 }
 

@@ -104,7 +104,7 @@ Result<void> CniNetworks::remove(std::size_t index) const {
     const auto done = run("DEL", index, *config, *plugin, passed);
     // Ignore a failed DEL if ADD never succeeded. A configuration that ADD refused also fails every
     // DEL, and would keep the namespace from ever being removed.
-    if (!done && result) outcome = tl::unexpected(done.error());
+    if (!done && result) outcome = std::unexpected(done.error());
   }
   if (outcome) ::unlink(result_path(index).c_str());
   return outcome;

@@ -149,7 +149,7 @@ Result<Descriptor> take_plugin_lock(const std::string& path, Duration timeout) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
   if (is_locked(path)) kill_plugins_with(path);
-  return await_lock(path).map([](int file) { return Descriptor(file); });
+  return await_lock(path).transform([](int file) { return Descriptor(file); });
 }
 
 // Returns the environment for a plugin. The system folders are added to PATH, because plugins run
