@@ -113,7 +113,8 @@ class Drawer {
       fault.master = draw_master();
     } else if (victim == FaultKind::Frameworks) {
       auto member = static_cast<std::uint32_t>(below(frameworks_, kWhom));
-      fault.framework = framework_name(owner(scenario_.frameworks, member), member);
+      const auto& frameworks = owner(scenario_.frameworks, member);
+      fault.framework = framework_name(frameworks, member);
     } else {
       auto member = static_cast<std::uint32_t>(below(agents_, kWhom));
       const AgentClass& agents = owner(scenario_.cluster, member);
