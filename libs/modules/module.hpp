@@ -28,7 +28,10 @@ namespace meseta {
 
 // The version of the module interface. It changes whenever a change to Meseta makes previously
 // built modules unusable.
-inline constexpr const char* kModuleApiVersion = "1";
+inline constexpr const char* kModuleApiVersion = "2";
+// Every library of modules contains this text, which ends with the API version. The loader searches
+// the library's file for the text, so it can refuse another version without running any code.
+[[gnu::used, gnu::retain]] constexpr char kModuleApiMark[] = "Meseta module API 2";
 
 struct ModuleParameter {
   std::string key;

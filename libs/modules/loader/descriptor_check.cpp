@@ -18,27 +18,16 @@ namespace {
 
 using ProgramVersion = std::array<std::uint32_t, 3>;
 
-struct KnownKind {
-  std::string_view name;
-  std::string_view since;  // The first version of Meseta that had the kind's current interface.
-};
-constexpr std::array<KnownKind, 10> kKnownKinds{{
-    {module_kind_of<AllocationPolicy>, "0.1.0"},
-    {module_kind_of<AuthorizationPolicy>, "0.1.0"},
-    {module_kind_of<HttpAuthenticator>, "0.1.0"},
-    {module_kind_of<IsolatorModule>, "0.1.0"},
-    {module_kind_of<ContainerizerModule>, "0.1.0"},
-    {module_kind_of<Hook>, "0.1.0"},
-    {module_kind_of<ResourceEstimator>, "0.1.0"},
-    {module_kind_of<QosController>, "0.1.0"},
-    {module_kind_of<AnonymousModule>, "0.1.0"},
-    {module_kind_of<SecretResolver>, "0.2.0"},
-}};
+constexpr std::array<std::string_view, 10> kKnownKinds{
+    module_kind_of<AllocationPolicy>,    module_kind_of<AuthorizationPolicy>,
+    module_kind_of<HttpAuthenticator>,   module_kind_of<IsolatorModule>,
+    module_kind_of<ContainerizerModule>, module_kind_of<Hook>,
+    module_kind_of<ResourceEstimator>,   module_kind_of<QosController>,
+    module_kind_of<AnonymousModule>,     module_kind_of<SecretResolver>};
 
-// All types that a module sees have the same memory layout in this range of versions, including
-// both ends.
-constexpr ProgramVersion kSameLayoutFrom{0, 1, 0};
-constexpr ProgramVersion kSameLayoutTo{0, 4, 0};
+constexpr const char* kRebuildAdvice = "; build it again with this version of Meseta";
+
+static_assert(std::string_view(kModuleApiMark).ends_with(kModuleApiVersion));
 
 std::optional<ProgramVersion> parse_version(std::string_view text) {
   ProgramVersion version{};
@@ -53,8 +42,7 @@ std::optional<ProgramVersion> parse_version(std::string_view text) {
   return at == end ? std::optional(version) : std::nullopt;
 }
 
-Result<void> check_version(const ModuleHead& head, const KnownKind& kind,
-                           std::string_view own_version) {
+Result<void> check_version(const ModuleHead& head, std::string_view own_version) {
   const std::optional<ProgramVersion> built = parse_version(head.program_version);
   if (!built) {
     return refuse("its program version is " + quote_input(head.program_version) +
@@ -64,13 +52,9 @@ Result<void> check_version(const ModuleHead& head, const KnownKind& kind,
   CHECK(running.has_value());
   const std::string was = "it was built with Meseta " + std::string(head.program_version);
   const std::string rebuild = "; build it with Meseta " + std::string(own_version);
-  if (built < parse_version(kind.since)) {
-    return refuse(was + ", but this kind of module requires " + std::string(kind.since) +
-                  " or later" + rebuild);
-  }
   if (built > running) return refuse(was + ", which is newer than this program" + rebuild);
   if (head.compatible == nullptr) {
-    if (built == running || (built >= kSameLayoutFrom && running <= kSameLayoutTo)) return {};
+    if (built == running) return {};
     return refuse(was + " and has no compatible()" + rebuild);
   }
   return call_module("compatible()", [&]() -> Result<void> {
@@ -80,6 +64,15 @@ Result<void> check_version(const ModuleHead& head, const KnownKind& kind,
 }
 
 }  // namespace
+
+Result<void> check_library_file(std::string_view content) {
+  const std::string_view magic(reinterpret_cast<const char*>(&ModuleHead::kMagic),
+                               sizeof(ModuleHead::kMagic));
+  const std::string_view mark(kModuleApiMark, sizeof(kModuleApiMark));
+  const bool has_modules = content.starts_with("\177ELF") && content.contains(magic);
+  if (!has_modules || content.contains(mark)) return {};
+  return refuse(std::string("it was built for another version of the module API") + kRebuildAdvice);
+}
 
 Result<void> check_descriptor(const ModuleHead& head, std::string_view program_version) {
   // The magic number is compared with memcmp(), because the symbol may be of any type and need not
@@ -91,8 +84,7 @@ Result<void> check_descriptor(const ModuleHead& head, std::string_view program_v
   if (head.api_version == nullptr) return refuse("its descriptor has no api_version");
   if (std::string_view(head.api_version) != kModuleApiVersion) {
     return refuse("it uses API version " + quote_input(head.api_version) +
-                  ", but this program uses " + kModuleApiVersion + "; build it with Meseta " +
-                  std::string(program_version));
+                  ", but this program uses " + kModuleApiVersion + kRebuildAdvice);
   }
   for (const auto& [field, value] : {std::pair{"program_version", head.program_version},
                                      {"kind", head.kind},
@@ -101,9 +93,9 @@ Result<void> check_descriptor(const ModuleHead& head, std::string_view program_v
     if (value == nullptr) return refuse(std::string("its descriptor has no ") + field);
   }
   std::string kinds;
-  for (const KnownKind& kind : kKnownKinds) {
-    if (kind.name == head.kind) return check_version(head, kind, program_version);
-    (kinds += kinds.empty() ? "" : ", ") += kind.name;
+  for (const std::string_view kind : kKnownKinds) {
+    if (kind == head.kind) return check_version(head, program_version);
+    (kinds += kinds.empty() ? "" : ", ") += kind;
   }
   return refuse("it has the unknown kind " + quote_input(head.kind) + "; expected one of " + kinds);
 }

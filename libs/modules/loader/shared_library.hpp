@@ -15,7 +15,8 @@ namespace meseta {
 class SharedLibrary {
  public:
   // Loads a library. If the request gives a name instead of a file, the library is searched for in
-  // the program's module folders, and then in the system's library paths.
+  // the program's module folders, and then in the system's library paths. A library that was built
+  // for another API version is refused before any of its code runs.
   [[nodiscard]] static Result<std::shared_ptr<SharedLibrary>> open(const LibraryRequest& request);
   SharedLibrary(const SharedLibrary&) = delete;
   SharedLibrary& operator=(const SharedLibrary&) = delete;
