@@ -110,6 +110,8 @@ RELEASES = (
     Release("release 0.2.0", "b4710ca9", "meseta 0.2.0, history format 12", SINCE_LATE_0_1 | SINCE_0_2),
     Release("release 0.3.0", "08fc370e", "meseta 0.3.0, history format 12", SINCE_LATE_0_1 | SINCE_0_2 | SINCE_0_3),
 )
+# The last release with module API version 1. It has the same version number as this program, so only the tests of modules use it.
+RELEASE_0_4 = Release("release 0.4.0", "05b9e090", "meseta 0.4.0, history format 12", SINCE_LATE_0_1 | SINCE_0_2 | SINCE_0_3)
 
 
 def require(problem: str) -> None:

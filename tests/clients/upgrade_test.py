@@ -1,4 +1,4 @@
-"""A cluster of a release goes on under this program: its registry, its namespaces, backups and modules."""
+"""A cluster of a release goes on under this program: its registry, its namespaces and backups. Its modules are refused."""
 
 import json
 import subprocess
@@ -8,10 +8,9 @@ from typing import Any
 from cluster import MESETA, RESOURCES, meseta
 from hosted_case import SECRET, HostedCase, database
 from identity_test import QUICK, Program
-from master_client import MasterClient, offer_to, quota, subscribed
-from module_access_test import token
-from module_case import BUILD, ModuleCase
-from releases import ROOT, Has, Release, for_each_release
+from master_client import MasterClient, quota
+from module_case import ModuleCase
+from releases import RELEASE_0_4, Has, Release, for_each_release
 from service_case import service
 
 KEY = "k" * 32
@@ -103,42 +102,33 @@ class InFolder(HostedCase):
 
 
 class Modules(ModuleCase):
-    def loading(self, folder: object, **modules: dict[str, str]) -> tuple[str, str]:
-        libraries = [{"file": f"{folder}/modules/lib{name}.so",
-                      "modules": [{"name": name, "parameters": [{"key": key, "value": value} for key, value in parameters.items()]}]}
-                     for name, parameters in modules.items()]
-        return "--modules", json.dumps({"libraries": libraries})
+    def assert_modules_refused(self, release: Release) -> None:
+        folder = release.folder / "modules"
+        advice = "it was built for another version of the module API; build it again with this version of Meseta"
+
+        def loading(name: str, **place: str) -> tuple[str, str]:
+            return "--modules", json.dumps({"libraries": [{**place, "modules": [{"name": name}]}]})
+
+        for name in ("meseta_jwt", "meseta_log_hook", "meseta_lua"):
+            file = folder / f"lib{name}.so"
+            self.refused_start(f"{file}: {advice}", *loading(name, file=str(file)))
+
+        # With LD_DEBUG, the dynamic linker reports each library that it loads.
+        (self.folder / "libold.so").symlink_to(folder / "libmeseta_log_hook.so")
+        flag, text = loading("meseta_log_hook", file="libold.so")
+        ran = meseta("module", flag, text, LD_LIBRARY_PATH=str(self.folder), LD_DEBUG="files")
+        self.assertEqual(ran.returncode, 2, ran.stderr)
+        self.assertIn(f"{self.folder}/libold.so: {advice}", ran.stderr)
+        self.assertIn("file=libc.so", ran.stderr)
+        self.assertNotRegex(ran.stderr, r"file=\S*libold")
 
     @for_each_release(having=Has.MODULES)
-    def test_its_authenticator_checks_tokens_and_its_hook_writes_launches(self, release: Release) -> None:
-        events = self.folder / "events"
-        modules = self.loading(release.folder, meseta_jwt={"key_file": self.write("key", KEY)}, meseta_log_hook={"file": str(events)})
-        cluster = self.logging(*modules, "--hooks", "meseta_log_hook", "--http-authenticators", "meseta_jwt",
-                               "--authenticate-http-readonly", *QUICK)
-        statuses = [MasterClient(cluster).send("GET", "/flags", Authorization="Bearer " + token(key)).status for key in (KEY, "x" * 32)]
-        self.assertEqual(statuses, [200, 401])
-        framework = subscribed(self, cluster)
-        framework.launch(offer_to(framework), "job", "true")
-        framework.state_of("job", "TASK_FINISHED")
-        lines = [json.loads(line) for line in events.read_text().splitlines()]
-        self.assertEqual([(line["event"], line["task"]) for line in lines if "task" in line],
-                         [("task_requested", "job"), ("task_starting", "job")])
+    def test_they_are_refused_without_being_loaded(self, release: Release) -> None:
+        self.assert_modules_refused(release)
 
-    @for_each_release(having=Has.MODULES)
-    def test_its_lua_module_decides_as_the_present_one(self, release: Release) -> None:
-        def digest(*flags: str) -> str:
-            ran = meseta("run", "laptop", "--json", *flags)
-            self.assertEqual(ran.returncode, 0, ran.stderr)
-            return str(json.loads(ran.stdout)["digest"])
-
-        def with_module_of(folder: object) -> str:
-            return digest("--set", "policy.allocator=meseta_lua",
-                          *self.loading(folder, meseta_lua={"script": str(ROOT / "libs/modules/policies/best_fit.lua")}))
-
-        released = with_module_of(release.folder)
-        self.assertNotEqual(released, digest())
-        if (BUILD / "modules/libmeseta_lua.so").exists():
-            self.assertEqual(released, with_module_of(BUILD))
+    @unittest.skipUnless(RELEASE_0_4.find(".tar.xz"), "needs the programs of 0.4.0 in the folder RELEASED_PROGRAMS")
+    def test_they_are_refused_also_with_the_same_version_number(self) -> None:
+        self.assert_modules_refused(RELEASE_0_4)
 
 
 if __name__ == "__main__":

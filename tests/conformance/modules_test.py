@@ -116,9 +116,9 @@ class Refusals(TaskCase):
             self.assert_refused(f"it uses API version '{version}'", library(SAMPLES, module))
 
     @mesos(*suite("NewerModuleLibrary", "OlderModuleLibrary"))
-    def test_a_module_is_neither_newer_than_the_daemon_nor_older_than_its_kind(self) -> None:
+    def test_a_module_is_neither_newer_nor_older_than_the_daemon(self) -> None:
         self.assert_refused("newer than this program", library(SAMPLES, "from_the_future"))
-        self.assert_refused("this kind of module requires 0.1.0 or later", library(SAMPLES, "from_the_past"))
+        self.assert_refused("it was built with Meseta 0.0.1 and has no compatible()", library(SAMPLES, "from_the_past"))
 
 
 if __name__ == "__main__":

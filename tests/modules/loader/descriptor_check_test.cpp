@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <stdexcept>
 #include <string>
 
@@ -40,8 +41,9 @@ TEST(DescriptorCheck, NamesEachMissingField) {
 }
 
 TEST(DescriptorCheck, RefusesAnotherApiAndUnknownKinds) {
-  EXPECT_EQ(checked([](ModuleHead& head) { head.api_version = "2"; }),
-            "it uses API version '2', but this program uses 1; build it with Meseta 1.2.3");
+  EXPECT_EQ(checked([](ModuleHead& head) { head.api_version = "3"; }),
+            "it uses API version '3', but this program uses 2; build it again with this version of "
+            "Meseta");
   EXPECT_EQ(checked([](ModuleHead& head) { head.kind = "sorter"; }),
             "it has the unknown kind 'sorter'; expected one of allocator, authorizer, "
             "authenticator, isolator, containerizer, hook, estimator, qos_controller, anonymous, "
@@ -62,22 +64,30 @@ TEST(DescriptorCheck, AnEarlierVersionNeedsCompatible) {
   EXPECT_EQ(built_with("0.1.0", yes), "");
 }
 
-TEST(DescriptorCheck, VersionsWithTheSameLayoutNeedNoCompatible) {
-  ModuleHead head{.program_version = "0.1.0", .kind = "hook", .author = "", .description = ""};
-  EXPECT_TRUE(check_descriptor(head, "0.2.0"));
-  EXPECT_TRUE(check_descriptor(head, MESETA_VERSION)) << "extend kSameLayoutTo, if that is true";
-  EXPECT_FALSE(check_descriptor(head, "1.0.0"));
-  head.program_version = "0.2.0";
-  EXPECT_FALSE(check_descriptor(head, "0.1.0"));
+TEST(DescriptorCheck, CompatibleCannotAllowAnOlderApi) {
+  const ModuleHead head{.api_version = "1",
+                        .kind = "hook",
+                        .author = "",
+                        .description = "",
+                        .compatible = [] -> bool { std::abort(); }};
+  EXPECT_EQ(refusal(check_descriptor(head, MESETA_VERSION)),
+            "it uses API version '1', but this program uses 2; build it again with this version of "
+            "Meseta");
 }
 
-TEST(DescriptorCheck, CompatibleCannotAllowALaterVersionOrOneBeforeItsKind) {
+TEST(DescriptorCheck, AFileWithModulesNeedsTheMarkOfThisApi) {
+  const std::string library = "\177ELF Meseta-M ";
+  EXPECT_TRUE(check_library_file(library + kModuleApiMark + '\0'));
+  EXPECT_FALSE(check_library_file(library));
+  EXPECT_FALSE(check_library_file(library + kModuleApiMark + '0' + '\0'));
+  EXPECT_TRUE(check_library_file("\177ELF without modules"));
+  EXPECT_TRUE(check_library_file("A text about Meseta-Modules"));
+}
+
+TEST(DescriptorCheck, CompatibleCannotAllowALaterVersion) {
   EXPECT_EQ(built_with("1.10.0", yes),
             "it was built with Meseta 1.10.0, which is newer than this program; build it with "
             "Meseta 1.2.3");
-  EXPECT_EQ(built_with("0.0.9", yes),
-            "it was built with Meseta 0.0.9, but this kind of module requires 0.1.0 or later; "
-            "build it with Meseta 1.2.3");
 }
 
 TEST(DescriptorCheck, CompatibleCanRefuse) {

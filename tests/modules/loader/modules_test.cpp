@@ -3,7 +3,10 @@
 #include <dlfcn.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <unistd.h>
 
+#include <cstdio>
+#include <fstream>
 #include <string>
 #include <vector>
 
@@ -65,6 +68,24 @@ TEST_F(LoadedModules, ALibraryMustBeAnElfFile) {
   EXPECT_THAT(load({{.name = "no_such"}}),
               HasSubstr("libno_such.so: cannot open shared object file"));
   EXPECT_EQ(load({{.file = "/dev/null"}}), "cannot open the library: /dev/null: not a file");
+}
+
+// The library aborts when it is loaded. With the magic number and without the API mark, its file
+// looks like the file of a module with API version 1.
+TEST_F(LoadedModules, NoCodeOfALibraryWithAnOlderApiRuns) {
+  const std::string path = ::testing::TempDir() + "older_api_" + std::to_string(getpid()) + ".so";
+  std::ofstream(path) << std::ifstream(path_of("crashing_sample")).rdbuf() << "Meseta-M";
+  EXPECT_EQ(load({{.file = path}}),
+            "cannot open the library: " + path +
+                ": it was built for another version of the module API; build it again with this "
+                "version of Meseta");
+  std::remove(path.c_str());
+}
+
+TEST_F(LoadedModules, ALibraryIsFoundInTheFoldersOfTheSystem) {
+  const auto library = SharedLibrary::open({.file = "libm.so.6"});
+  ASSERT_EQ(refusal(library), "");
+  EXPECT_TRUE((*library)->path().ends_with("/libm.so.6")) << (*library)->path();
 }
 
 TEST_F(LoadedModules, AnErrorLeavesNothingLoaded) {
