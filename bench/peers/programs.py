@@ -13,7 +13,7 @@ ROOT = HERE.parent.parent
 SIMGRID = "libsimgrid3.32"
 NS3 = "libns3-dev"
 # The compiler and the flags of the release preset. The peers get Meseta's allocator, too, as they are faster with it.
-COMPILER = ["clang++", "-std=c++20", "-O3", "-DNDEBUG", "-Wall", "-Wextra", f"-I{ROOT}"]
+COMPILER = ["g++", "-std=c++23", "-O3", "-DNDEBUG", "-Wall", "-Wextra", f"-I{ROOT}"]
 LIBRARIES = {"simgrid": ["-l:libsimgrid.so.3.32", "-ljemalloc"], "ns3": ["-lns3-core", "-ljemalloc"]}
 
 

@@ -83,7 +83,7 @@ class Installed(unittest.TestCase):
         # One build for all of them: to configure takes longer than to compile.
         (SCRATCH / "all").mkdir()
         (SCRATCH / "all/CMakeLists.txt").write_text(
-            "cmake_minimum_required(VERSION 3.25)\nproject(all CXX)\nenable_testing()\n" +
+            "cmake_minimum_required(VERSION 4.4)\nproject(all CXX)\nenable_testing()\n" +
             "".join(f"add_subdirectory(my_{kind})\n" for kind in kinds) + shared_header([f"my_{kind}_library" for kind in kinds]),
             encoding="utf-8")
         printed = shell("cd all\n" + "".join(f"meseta module new {kind} my_{kind}\n" for kind in kinds) +

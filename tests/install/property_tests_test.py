@@ -50,7 +50,7 @@ class PropertyTests(unittest.TestCase):
         project = self.folder()
 
         def configure(components: str, missing: str) -> subprocess.CompletedProcess[str]:
-            (project / "CMakeLists.txt").write_text("cmake_minimum_required(VERSION 3.25)\nproject(p LANGUAGES CXX)\n"
+            (project / "CMakeLists.txt").write_text("cmake_minimum_required(VERSION 4.4)\nproject(p LANGUAGES CXX)\n"
                                                     f"find_package(meseta REQUIRED {components})\n", encoding="utf-8")
             hidden = [f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}={name in missing}" for name in ("GTest", "rapidcheck")]
             return subprocess.run(["cmake", "-S", project, "-B", project / "build", f"-DCMAKE_PREFIX_PATH={self.prefix}", *hidden],
