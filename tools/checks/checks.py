@@ -40,7 +40,8 @@ CLANG_TIDY_COMMENT = re.compile(r"^.*NOLINTNEXTLINE.*\n.*|^.*NOLINT.*|/\*\w+=\*/
 CLANG_TIDY_FILES = ("engine", "libs", "backends", "apps", "bench", "tests", "!apps/cli/run/main.cpp", "!apps/cli/simulator/main.cpp",
                     "!bench/peers/ns3.cpp", "!bench/peers/simgrid.cpp", "!tests/install")
 
-BUILD = ("CMakeLists.txt", "CMakePresets.json", "dev", "tools/cmake", "tools/packages.sh", "tests/CMakeLists.txt")
+BUILD = ("CMakeLists.txt", "CMakePresets.json", "dev", "tools/cmake", "tools/packages.sh", "tools/toolchain.sh",
+         "tests/CMakeLists.txt")
 SIMULATOR = ("engine", "libs", "!libs/api", "backends/sim", "scenarios")
 PROGRAM = ("engine", "libs", "backends", "apps", "!apps/web", "!apps/libmesos", "scenarios")
 TEST_SUPPORT = ("tests/builders", "tests/fakes", "tests/oracles", "tests/sample_modules")
@@ -137,7 +138,7 @@ def all_checks(tree: Tree) -> list[Check]:
 
 def clang_tidy_files(tree: Tree) -> dict[str, str]:
     """Returns a digest of each file for clang-tidy, with the settings and with the two kinds of comments that clang-tidy reads."""
-    tool = tree.below("tools/lint/clang_tidy.py", "tools/lint/own_code.cpp")
+    tool = tree.below("tools/lint/clang_tidy.py", "tools/lint/new_lines.py")
     settings = digest(*(tree.code_digest(file) for file in tree.files if file in tool or file.endswith(".clang-tidy")))
     return {file: digest(settings, tree.digest_with_includes(file), *CLANG_TIDY_COMMENT.findall(tree.text(file)))
             for file in tree.below(*CLANG_TIDY_FILES) if file.endswith((".cpp", ".hpp"))}

@@ -1,25 +1,29 @@
 #!/usr/bin/env python3
-"""clang_tidy: runs clang-tidy on the compiled units of a build.
+"""clang_tidy: runs clang-tidy on sources and headers, with the flags of a build.
 
     tools/lint/clang_tidy.py [--build DIR] [--jobs N] [--seconds N] [--passed LIST] [FILE...]
 
-A unit joins many sources, so their common headers, which take most of the time, are checked once. With FILEs, each is checked
-alone, which also shows that it includes what it needs; if they are many or all of one unit, that unit is checked instead. For a header
-its source is checked, or else a source that includes it. Exit status 1 if there are findings.
+Only findings in new lines count (new_lines.py), so a FILE without new lines passes at once. Each other source is checked alone, which
+also shows that it includes what it needs. If there are many, the sources of one unit are joined, so that their common headers, which
+take most of the time, are read once. For a header its source is checked, or else a source that includes it.
+Exit status 1 if there are findings.
 """
 
 import argparse
 import concurrent.futures
+import dataclasses
 import functools
 import json
 import os
 import re
-import shutil
+import shlex
 import subprocess
 import sys
 import time
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+sys.dont_write_bytecode = True
+from new_lines import ROOT, new_lines  # noqa: E402  (found beside this file)
+
 OWN = "/(engine|libs|backends|apps|bench|tests)/.*\\.[hc]pp$"
 # Units include sources intentionally.
 CHECKS = "-bugprone-suspicious-include"
@@ -27,10 +31,19 @@ CHECKS = "-bugprone-suspicious-include"
 TEST_CHECKS = ",-performance-*"
 # CMake's units that check whether a header compiles alone.
 HEADER_ALONE = "_verify_interface_header_sets/"
-# Removed from the commands, as a precompiled header would have to be built first.
-PRECOMPILED = re.compile(r" -include-pch \S+")
-# So many sources alone take about as long as their unit.
-ALONE_MAX = 5
+GENERATED = re.compile(r"_proto_0[.]cpp$|[.]pb[.]cc$|/embedded/|/build_info[.]cpp$")
+# These flags of g++ decide what a source means. Clang lacks some of the other flags, and cannot read the precompiled headers of g++.
+KEPT_FLAG = re.compile(r"-([DUIO]|std=|isystem$|x$|pthread$|fPIC$|f(no-)?(exceptions|rtti)$)")
+FINDING = re.compile(r"^(?=(?:\S.*:\d+:\d+: )?(?:warning|error): )", re.MULTILINE)
+PLACE = re.compile(r"^(\S.*?):(\d+):\d+: (?!note: expanded from)", re.MULTILINE)
+# If more files than these have to be checked, the sources of a unit are joined.
+ALONE_MAX = 20
+
+
+@dataclasses.dataclass(frozen=True)
+class Unit:
+    command: str
+    sources: list[str]
 
 
 @functools.cache
@@ -53,49 +66,65 @@ def files_read_by(unit: str) -> set[str]:
     return seen
 
 
-def units_of(build: str) -> dict[str, list[str]]:
-    """The sources of each unit, by the unit's path. Generated code is omitted."""
-    units: dict[str, list[str]] = {}
-    commands: dict[str, dict[str, str]] = {}
+@functools.cache
+def gcc_folder(compiler: str) -> str:
+    """Returns the folder from which clang finds the compiler's C++ library."""
+    return os.path.dirname(subprocess.check_output([compiler, "-print-libgcc-file-name"], text=True))
+
+
+def clang_flags(unit: Unit) -> list[str]:
+    """Returns the flags for clang that correspond to the unit's command. Warnings are off, because the build reports them."""
+    words = shlex.split(unit.command)
+    flags = [word for before, word in zip(words, words[1:]) if KEPT_FLAG.match(word) or before in ("-isystem", "-x")]
+    return [f"--gcc-install-dir={gcc_folder(words[0])}", "-w", *flags]
+
+
+def units_of(build: str) -> dict[str, Unit]:
+    """Returns the units of a build by their paths. Generated code is omitted."""
+    units: dict[str, Unit] = {}
     with open(os.path.join(build, "compile_commands.json"), encoding="utf-8") as file:
         for entry in json.load(file):
             path = entry["file"]
-            if path.endswith((".pb.cc", "/build_info.cpp")) or "/embedded/" in path:
-                continue
-            units[path] = includes(path) if path.startswith(build) else [os.path.relpath(path, ROOT)]
-            command = PRECOMPILED.sub("", entry["command"])
-            for file_name in dict.fromkeys([path, *(os.path.join(ROOT, source) for source in units[path])]):
-                commands.setdefault(file_name, {**entry, "file": file_name, "command": command.replace(path, file_name)})
-    os.makedirs(os.path.join(build, "lint"), exist_ok=True)
-    with open(os.path.join(build, "lint", "compile_commands.json"), "w", encoding="utf-8") as file:
-        json.dump(list(commands.values()), file)
+            if not GENERATED.search(path):
+                sources = includes(path) if path.startswith(build) else [os.path.relpath(path, ROOT)]
+                units[path] = Unit(entry["command"], sources)
+    # Only clang builds the fuzzers. They use the same libraries as the tests of the Linux backend.
+    if model := next((unit for path, unit in units.items() if "/backends_linux_test" in path), None):
+        units |= {str(path): Unit(model.command, [os.path.relpath(path, ROOT)]) for path in ROOT.glob("tests/fuzz/*.cpp")}
     return units
 
 
-def chosen(units: dict[str, list[str]], files: list[str]) -> dict[str, list[str]]:
-    """Returns the units and single sources to check, each with the given files that it covers. Without files it returns all units."""
-    joined = {unit: sources for unit, sources in units.items() if HEADER_ALONE not in unit}
-    if not files:
-        return {unit: [] for unit in joined}
-    left = set(files)
-    runs: dict[str, list[str]] = {}
+def join(unit: str, sources: list[str]) -> str:
+    """Writes a file beside the unit that includes only these of its sources, and returns the path of that file."""
+    path = f"{stem(unit)}_lint.cpp"
+    with open(path, "w", encoding="utf-8") as file:
+        file.writelines(f'#include "{os.path.join(ROOT, source)}"\n' for source in sources)
+    return path
 
-    def add(run: str, covered: set[str]) -> None:
+
+def chosen(units: dict[str, Unit], files: list[str]) -> dict[str, tuple[Unit, list[str]]]:
+    """Returns the files on which clang-tidy must run, each with the unit whose flags it gets and the given files that it covers."""
+    joined = {path: unit for path, unit in units.items() if HEADER_ALONE not in path}
+    left = set(files)
+    runs: dict[str, tuple[Unit, list[str]]] = {}
+
+    def add(run: str, unit: Unit, covered: set[str]) -> None:
         if covered:
-            runs.setdefault(run, []).extend(sorted(covered))
+            runs.setdefault(run, (unit, []))[1].extend(sorted(covered))
             left.difference_update(covered)
 
-    for unit, sources in joined.items():
-        wanted = {source: left & {source, stem(source) + ".hpp"} for source in sources}
-        is_whole = sum(map(bool, wanted.values())) > ALONE_MAX or all(wanted.values())
+    for path, unit in joined.items():
+        wanted = {source: covered for source in unit.sources if (covered := left & {source, stem(source) + ".hpp"})}
+        together = join(path, list(wanted)) if len(wanted) > 1 and len(files) > ALONE_MAX else None
         for source, covered in wanted.items():
-            add(unit if is_whole else os.path.join(ROOT, source), covered)
+            add(together or os.path.join(ROOT, source), unit, covered)
     # A header without a source is checked in a run that includes it. Tests come last, as they have fewer checks.
-    alone = [unit for unit in units if unit not in joined and units[unit][0] in left]
-    sources = [os.path.join(ROOT, source) for sources in joined.values() for source in sources]
-    for run in sorted([*runs, *alone, *sources], key=is_test):
+    candidates = [(run, unit) for run, (unit, _) in runs.items()]
+    candidates += [(path, unit) for path, unit in units.items() if path not in joined and unit.sources[0] in left]
+    candidates += [(os.path.join(ROOT, source), unit) for unit in joined.values() for source in unit.sources]
+    for run, unit in sorted(candidates, key=lambda candidate: is_test(candidate[0])):
         if left:
-            add(run, {file for file in left & files_read_by(run) if file.endswith(".hpp")})
+            add(run, unit, {file for file in left & files_read_by(run) if file.endswith(".hpp")})
     if left:
         print(f"clang-tidy: the build does not compile {' '.join(sorted(left))}", file=sys.stderr)
     return runs
@@ -109,28 +138,25 @@ def stem(path: str) -> str:
     return os.path.splitext(path)[0]
 
 
-def plugin_flags(build: str) -> list[str]:
-    """Builds own_code.cpp with the compiler and the headers that lie beside clang-tidy. Without them it only takes longer."""
-    prefix = os.path.dirname(os.path.dirname(os.path.realpath(shutil.which("clang-tidy") or "")))
-    source, plugin = os.path.join(ROOT, "tools/lint/own_code.cpp"), os.path.join(build, "lint", f"own_code-{os.path.basename(prefix)}.so")
-    if not os.path.isdir(f"{prefix}/include/clang"):
-        return []
-    if not os.path.exists(plugin) or os.path.getmtime(plugin) < os.path.getmtime(source):
-        flags = ["-std=c++17", "-shared", "-fPIC", "-fno-rtti", "-isystem", f"{prefix}/include"]
-        subprocess.run([f"{prefix}/bin/clang++", *flags, "-o", plugin, source], check=True)
-    return [f"--load={plugin}"]
+def counts(finding: str, new: dict[str, list[range]]) -> bool:
+    """Returns true for an error of the compiler, and for a finding that is in a new line or has a note on a new line of its file."""
+    places = [(os.path.relpath(path, ROOT), int(line)) for path, line in PLACE.findall(finding)]
+    if not places or "[clang-diagnostic-error]" in finding or "[clang-tidy-config" in finding:
+        return True
+    return any(file == places[0][0] and line in lines for file, line in places for lines in new.get(file, []))
 
 
-def findings(unit: str, build: str, flags: list[str], end: float) -> str | None:
-    """The output of clang-tidy for a unit, or None if the time was over."""
+def findings(run: str, unit: Unit, end: float) -> str | None:
+    """Returns the findings in the file `run` and its includes that count, or None if the time was over."""
     if time.monotonic() > end:
         return None
-    checks = CHECKS + (TEST_CHECKS if is_test(unit) else "")
-    command = ["clang-tidy", "--quiet", *flags, "-p", os.path.join(build, "lint"), f"--header-filter={OWN}", f"--checks={checks}", unit]
+    checks = CHECKS + (TEST_CHECKS if is_test(run) else "")
+    command = ["clang-tidy-22", "--quiet", "--experimental-custom-checks", f"--header-filter={OWN}", f"--checks={checks}",
+               run, "--", *clang_flags(unit)]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
-    if done.stdout or done.returncode == 0:
-        return done.stdout
-    return done.stderr or f"{unit}: exit status {done.returncode}\n"
+    if done.returncode not in (0, 1) or done.returncode and not done.stdout:
+        return done.stdout + (done.stderr or f"{run}: exit status {done.returncode}\n")
+    return "".join(finding for finding in FINDING.split(done.stdout) if counts(finding, new_lines()))
 
 
 def main() -> int:
@@ -139,15 +165,16 @@ def main() -> int:
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="units at once (one per processor)")
     parser.add_argument("--seconds", type=float, default=float("inf"), help="time after which no unit is started (no limit)")
     parser.add_argument("--passed", default=os.devnull, metavar="LIST", help="append each FILE without findings to this file")
-    parser.add_argument("files", nargs="*", metavar="FILE", help="a source or a header; @LIST stands for the lines of a file")
+    parser.add_argument("files", nargs="*", metavar="FILE", help="a source or a header; @LIST stands for the lines of a file (all)")
     options = parser.parse_args()
     build = os.path.abspath(options.build)
-    units = chosen(units_of(build), options.files)
+    new = [file for file in options.files or new_lines() if os.path.relpath(ROOT / file, ROOT) in new_lines()]
+    runs = chosen(units_of(build), new)
     end = time.monotonic() + options.seconds
-    flags = plugin_flags(build)
     found = missed = 0
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool, open(options.passed, "a", encoding="utf-8") as passed:
-        for files, text in zip(units.values(), pool.map(lambda unit: findings(unit, build, flags, end), units)):
+        print(*set(options.files).difference(new), sep="\n", file=passed, flush=True)
+        for (_, files), text in zip(runs.values(), pool.map(lambda run: findings(run, runs[run][0], end), runs)):
             if text:
                 print(text, end="", flush=True)
             elif text is not None:
@@ -155,7 +182,7 @@ def main() -> int:
             found += bool(text)
             missed += text is None
     late = f", {missed} not checked because of --seconds" if missed else ""
-    print(f"clang-tidy: {len(units)} units, {found} with findings{late}", file=sys.stderr)
+    print(f"clang-tidy: {len(runs)} units, {found} with findings{late}", file=sys.stderr)
     return 1 if found else 0
 
 

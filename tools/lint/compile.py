@@ -3,8 +3,8 @@
 
     tools/lint/compile.py [--build DIR] [--jobs N]
 
-No code is generated, which saves two thirds of the time: what another compiler or library refuses, it refuses before that step. The build
-must have its generated sources and precompiled headers. Exit status 1 if a unit has errors.
+No code is generated, because the compiler finds what a library lacks before that step. The build must have been configured with g++, and
+must have its generated sources and the precompiled headers of cold units. Exit status 1 if a unit has errors.
 """
 
 import argparse
@@ -16,15 +16,16 @@ import subprocess
 import sys
 
 # Generated code, and CMake's units that check whether a header compiles alone. Of each benchmark the tiny copy is enough.
-LEFT_OUT = re.compile(r"[.]pb[.]cc$|/embedded/|/build_info[.]cpp$|_verify_interface_header_sets/|CMakeFiles/bench_(?!allocator_workloads)")
+LEFT_OUT = re.compile(r"_proto_0[.]cpp$|[.]pb[.]cc$|/embedded/|/build_info[.]cpp$|_verify_interface_header_sets/"
+                      r"|CMakeFiles/bench_(?!allocator_workloads)")
 OUTPUT = re.compile(r" -o \S+ -c ")
 # As no code is generated, the precompiled headers of cold units serve the hot ones too.
-HOT_HEADER = re.compile(r"(-include-pch common/(?:events|nodes))[.]pch")
+HOT_HEADER = re.compile(r"(-include common/(?:events|nodes))[.]hpp")
 
 
 def errors(entry: dict[str, str]) -> str:
-    command = HOT_HEADER.sub(r"-O0 \1_cold.pch", entry["command"])
-    command = OUTPUT.sub(" -fsyntax-only -Wno-unused-command-line-argument ", command)
+    command, is_hot = HOT_HEADER.subn(r"\1_cold.hpp", entry["command"])
+    command = OUTPUT.sub(" -fsyntax-only -O0 " if is_hot else " -fsyntax-only ", command)
     done = subprocess.run(command, shell=True, cwd=entry["directory"], capture_output=True, text=True, check=False)
     return (done.stderr or f"{entry['file']}: exit status {done.returncode}\n") if done.returncode else ""
 
