@@ -5,7 +5,8 @@
 # usage: tools/determinism.sh [FOLDER...]     default: build and every build-* that has a `rerun`
 #
 # build/meseta records a history of each scenario. The `rerun` of each folder simulates it again from
-# the configuration in the history, compares all events and prints the first one that differs.
+# the configuration in the history, compares all events and prints the first one that differs. Then each
+# `rerun` draws faults of every kind, as `meseta check` does, and must print the digests of build/rerun.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -32,12 +33,21 @@ record c2m-short scenarios/c2m.yaml --set cluster.agent.count=61 --set framework
 record rules scenarios/rules.yaml
 record openb-tight scenarios/openb-tight.yaml --set detail=full
 
+mkdir "$scratch/faults"
+record faults/swarm scenarios/swarm.yaml
+# Some kinds of faults are drawn only for services, and one of them only for agents with GPUs.
+record faults/shop scenarios/shop.yaml --set 'cluster.node.resources=cpus:4;mem:8192;disk:200000;gpus:2'
+build/rerun --faults "$scratch"/faults/*.history >"$scratch/faults/digests"
+
 for folder in "${folders[@]}"; do
   for history in "$scratch"/*.history; do
     name="$(basename "$history" .history)"
     echo "$folder/rerun $name"
     "$folder/rerun" "$history"
   done
+  echo "$folder/rerun --faults"
+  "$folder/rerun" --faults "$scratch"/faults/*.history | diff "$scratch/faults/digests" - ||
+    { echo "determinism: under drawn faults, $folder/rerun fails or differs from build/rerun" >&2; exit 1; }
 done
 for history in "$scratch"/*.history; do
   setarch -R build/rerun "$history"

@@ -1,4 +1,4 @@
-# build/rerun: what ./dev determinism holds each build of the simulator with.
+# ./dev determinism compares the builds of the simulator by running the `rerun` of each.
 if(TARGET backends_sim)
   add_executable(rerun main.cpp)
   meseta_compile_options(rerun)

@@ -4,19 +4,31 @@
 // builds with another compiler or with sanitizers can be compared with the same record. Exit
 // status: 0 if all events are equal, 1 after a difference, which is printed, 2 if the history is
 // incomplete.
+//
+// rerun --faults HISTORY...: runs the scenario of each history under the faults that `meseta check`
+// draws, and prints a digest for each seed. Each build draws the faults itself, so equal output
+// also shows that two builds draw alike. Exit status 1 if some kind of fault never began.
 #include <cstdio>
 #include <fstream>
 #include <iterator>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
+#include <string_view>
+#include <utility>
 
+#include "backends/sim/check/trial.hpp"
 #include "backends/sim/world.hpp"
 #include "engine/event/history.hpp"
 #include "engine/event/print.hpp"
+#include "model/scenario/fault_kinds.hpp"
 
 namespace meseta {
 namespace {
+
+// About one seed in four has a given kind of fault, so these seeds have each kind several times.
+constexpr std::uint64_t kSeeds = 60;
 
 class Comparer final : public Observer {
  public:
@@ -70,9 +82,13 @@ std::optional<Scenario> scenario_of(HistoryReader& reader, World::Options& optio
   return std::nullopt;
 }
 
-int rerun(const char* path) {
+std::string read_bytes(const char* path) {
   std::ifstream file(path, std::ios::binary);
-  const std::string bytes{std::istreambuf_iterator<char>(file), {}};
+  return {std::istreambuf_iterator<char>(file), {}};
+}
+
+int rerun(const char* path) {
+  const std::string bytes = read_bytes(path);
   HistoryReader reader(bytes);
   World::Options options;
   const auto scenario = scenario_of(reader, options);
@@ -96,11 +112,44 @@ int rerun(const char* path) {
   return 0;
 }
 
+int run_under_faults(std::span<char* const> paths) {
+  std::set<FaultSpec::Kind> begun;
+  for (const char* const path : paths) {
+    const std::string bytes = read_bytes(path);
+    HistoryReader reader(bytes);
+    World::Options options;
+    auto scenario = scenario_of(reader, options);
+    if (!scenario) return 2;
+    if (!scenario->duration) {
+      std::fprintf(stderr, "rerun: %s: expected a scenario with a duration\n", path);
+      return 2;
+    }
+    TrialRequest request{.scenario = *std::move(scenario)};
+    for (const FaultKind& kind : fault_kinds()) request.kinds.push_back(kind.kind);
+    for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+      request.scenario.seed = seed;
+      const Trial trial = run_trial(request, {});
+      begun.insert_range(trial.kinds);
+      std::printf("%s seed %s: digest %s, %zu failures\n", request.scenario.name.c_str(),
+                  std::to_string(seed).c_str(), trial.digest.c_str(), trial.failures.size());
+    }
+  }
+  for (const FaultKind& kind : fault_kinds()) {
+    if (begun.contains(kind.kind)) continue;
+    std::fprintf(stderr, "rerun: no seed drew the fault '%s'; add a scenario that it can affect\n",
+                 std::string(kind.name).c_str());
+  }
+  return begun.size() == fault_kinds().size() ? 0 : 1;
+}
+
 }  // namespace
 }  // namespace meseta
 
 int main(int argc, char** argv) {
   if (argc == 2) return meseta::rerun(argv[1]);
-  std::fprintf(stderr, "usage: rerun HISTORY\n");
+  if (argc > 2 && std::string_view(argv[1]) == "--faults") {
+    return meseta::run_under_faults({argv + 2, argv + argc});
+  }
+  std::fprintf(stderr, "usage: rerun HISTORY\n       rerun --faults HISTORY...\n");
   return 2;
 }
