@@ -5,11 +5,18 @@
 #
 # The container needs no privileges and no network. Podman takes the same arguments.
 ARG BASE=debian:13
+# An image that has /bin/micromamba. This one is published by the authors of micromamba.
+ARG MICROMAMBA=mambaorg/micromamba:latest
+FROM $MICROMAMBA AS micromamba
 FROM $BASE
 
-# A layer of its own, which a change of the source leaves as it is.
+# These are layers of their own, which a change of the source leaves as they are.
 COPY tools/packages.sh /usr/local/bin/meseta-packages
 RUN meseta-packages && meseta-packages tini && apt-get clean
+COPY --from=micromamba /bin/micromamba /usr/local/bin/micromamba
+COPY tools/toolchain.sh /usr/local/bin/meseta-toolchain
+RUN meseta-toolchain install /opt/meseta-toolchain
+ENV PATH=/opt/meseta-toolchain/bin:$PATH
 
 ARG FOLDER=/meseta
 WORKDIR $FOLDER

@@ -19,6 +19,8 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/clients"))
 
 from releases import FOLDER, RELEASES, ROOT, Release
 
+# The releases keep the compiler and the libraries for which they were written. Today's source needs neither of these packages.
+PACKAGES = ("clang", "libexpected-dev")
 # Nothing is optimised, and the warnings of a newer compiler are no errors. With MESETA_ALL_COLD, names in 0.2.0 would clash.
 SETTINGS = ("CMAKE_CXX_FLAGS_RELEASE=-O0 -DNDEBUG", "BUILD_TESTING=OFF", "BUILD_BENCHMARKS=OFF", "DEVELOPER=OFF",
             "MESETA_WERROR=OFF", "MESETA_LIBMESOS=OFF")
@@ -100,6 +102,8 @@ def main(commits: list[str]) -> None:
     for release in wanted:
         if problem := release.source_problem():
             refuse(problem)
+    if wanted:
+        run(ROOT / "tools/packages.sh", *PACKAGES)
     for release in wanted:
         build_release(release)
 

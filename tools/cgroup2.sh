@@ -64,7 +64,7 @@ truncate -s 10G "$shared/disk"
 preload=
 if grep -qw amx_tile /proc/cpuinfo; then
   preload=$shared/registers.so
-  clang++ -O2 -shared -fPIC -Wl,-z,now,--as-needed -o "$preload" "$(dirname "$0")/cgroup2_registers.cpp"
+  g++ -O2 -shared -fPIC -Wl,-z,now,--as-needed -o "$preload" "$(dirname "$0")/cgroup2_registers.cpp"
 fi
 
 : >"$shared/output" # Here already, as `tail` can be faster than the second Linux.

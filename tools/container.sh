@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the Containerfile, and runs `./dev run` and `./dev test` in a container of it that has no
-# privileges, no network and Docker's default seccomp profile. It needs root, and no registry: the
-# base image is made with debootstrap, and the Docker engine is one of its own.
+# privileges, no network and Docker's default seccomp profile. It needs root and micromamba, and no image
+# registry: the base image is made with debootstrap, and the script starts its own Docker engine.
 #
 # usage: tools/container.sh [COMMAND...]     with a command: runs only that in the container
 #
@@ -20,6 +20,7 @@ release=${RELEASE:-$(own_release | grep -x bookworm || echo trixie)}
 [[ $release =~ ^(bookworm|trixie)$ ]] || die "RELEASE: '$release': expected bookworm or trixie"
 cgroup=meseta-container-$(cksum <<<"$folder" | cut -d ' ' -f 1)
 base=meseta-base:$release
+micromamba=$(command -v micromamba) || die "needs micromamba in PATH, with which the Containerfile gets GCC and CMake"
 
 # An engine without a bridge removes the bridge of any other engine in its network, so it gets a
 # network of its own. It must not find that engine's files and containerd either.
@@ -49,10 +50,15 @@ start_engine() {
 build_image() {
   if ! docker image inspect "$base" &>/dev/null; then
     make_tree "$release" "$folder/$release"
+    # A proxy that this computer uses may need the certificates that its administrator has added.
+    if [[ -d /usr/local/share/ca-certificates ]]; then cp -rL /usr/local/share/ca-certificates "$folder/$release/usr/local/share/"; fi
     tar -C "$folder/$release" -c . | docker import - "$base" >&2
     rm -rf --one-file-system "${folder:?}/$release"
   fi
-  # The build needs apt. `--network host` is the network in this file, which its first use makes.
+  if ! docker image inspect meseta-micromamba &>/dev/null; then
+    tar -C "${micromamba%/*}" --dereference --transform 's,^,bin/,' -c micromamba | docker import - meseta-micromamba >&2
+  fi
+  # The build needs apt and conda-forge. `--network host` is the network in this file, which its first use makes.
   docker run --rm --network host "$base" true
   mount --bind /proc/self/ns/net /run/docker/netns/default
 
@@ -60,7 +66,7 @@ build_image() {
   while read -r proxy; do flags+=(--build-arg "$proxy"); done < <(proxy_variables)
   # At the same path as here, as the compiler's cache has some paths in its keys.
   docker build --file Containerfile --tag meseta --network host --force-rm "${flags[@]}" \
-    --build-arg "BASE=$base" --build-arg "FOLDER=$PWD" . >&2
+    --build-arg "BASE=$base" --build-arg MICROMAMBA=meseta-micromamba --build-arg "FOLDER=$PWD" . >&2
   docker container prune --force >/dev/null
   docker image prune --force >/dev/null
 }

@@ -4,14 +4,14 @@
 # usage: tools/packages.sh             those for building and testing
 #        tools/packages.sh NAME...     these, by their names in Debian 12
 #
-# If none is missing, it says nothing, and needs neither root nor a network.
+# If none is missing, it says nothing, and needs neither root nor a network. GCC and CMake come from tools/toolchain.sh.
 set -euo pipefail
 
 basic=(
-  build-essential clang cmake ninja-build pkg-config ccache mold git python3 curl dpkg-dev file patchelf
+  build-essential ninja-build pkg-config ccache mold git python3 curl dpkg-dev file patchelf
   libboost1.81-dev libboost-program-options1.81-dev libprotobuf-dev protobuf-compiler
   libyaml-cpp-dev libsimdjson-dev libsqlite3-dev libcrypt-dev libjwt-dev libseccomp-dev libre2-dev
-  libexpected-dev zlib1g-dev libjemalloc-dev libssl-dev openssl libarchive-dev libcurl4-openssl-dev
+  zlib1g-dev libjemalloc-dev libssl-dev openssl libarchive-dev libcurl4-openssl-dev
   ca-certificates libspdlog-dev libnl-route-3-dev libnl-idiag-3-dev libkainjow-mustache-dev
   liblua5.4-dev libjs-dygraphs libgtest-dev libgmock-dev libbenchmark-dev librapidcheck-dev
   libcap-dev libacl1-dev libzookeeper-mt-dev tzdata iproute2 procps

@@ -74,7 +74,7 @@ class PackageNames(unittest.TestCase):
         self.fake("id", "echo 1000")
         self.assertEqual([self.ask(), self.ask("docker.io")], [(0, "")] * 2)
         self.assertEqual(self.notes.read_text(encoding="utf-8"), "")
-        self.assertFalse({"clang-format", "clang-tidy", "libclang-rt-dev"} & set(BASIC))
+        self.assertFalse({"clang", "clang-format", "clang-tidy", "cmake", "libclang-rt-dev"} & set(BASIC))
 
     def test_a_user_installs_with_sudo_or_learns_what_to_ask_for(self) -> None:
         self.system(DEBIAN_13, NO_BOOST)

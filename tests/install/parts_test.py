@@ -25,7 +25,7 @@ SIMULATOR = {"meseta", "cli", "backends_sim"}
 DAEMONS = {"api", "backends_linux", "cli_linux", "meseta_init", "meseta_fetch", "meseta_pull", "meseta_archive"}
 TARGETS = {"LINUX": DAEMONS, "DOCKER": {"meseta_docker"}, "LUA": {"meseta_lua"}, "LIBMESOS": {"libmesos"}}
 # The targets and tests that need a part, by example.
-DEVELOPER_TARGETS = {"LINUX": {"backends_linux_test", "api_test", "fuzzers", "bench_daemon", "bench_pages"},
+DEVELOPER_TARGETS = {"LINUX": {"backends_linux_test", "api_test", "bench_daemon", "bench_pages"},
                      "DOCKER": {"bench_docker"}, "LUA": {"modules_lua_test"}}
 TESTS = {"LINUX": {"clients.framework", "install.units", "bench.network"}, "DOCKER": {"clients.docker", "clients.podman"},
          "WEB": {"clients.web_files"}, "LUA": {"install.modules"}, "LIBMESOS": {"install.libmesos"}}
@@ -148,7 +148,9 @@ class Case(unittest.TestCase):
             self.expect_names(tests, TESTS, {*reasons, *(["LUA"] if "LINUX" in reasons else [])})
             self.assertEqual("clients.stores" not in tests, "ZOOKEEPER" in reasons or "ETCD" in reasons)
             self.assertEqual("option_flags_test.cpp" not in configured.target("cli_test"), "LINUX" in reasons)
-            discovery = (configured.build / "tests/cli_test[1]_include.cmake").read_text(encoding="utf-8")
+            listing = (configured.build / "tests/CTestTestfile.cmake").read_text(encoding="utf-8")
+            name, = re.findall(r"/(cli_test_[0-9a-f]+)_include[.]cmake", listing)
+            discovery = (configured.build / f"tests/{name}_discovery.cmake").read_text(encoding="utf-8")
             self.assertEqual("Readme.ItsLargestRunsWorkInASmallerSize" in discovery, "LUA" in reasons)
             self.assertEqual("setup.no_package_is_missing" in tests, bool(configured.warnings))
 
