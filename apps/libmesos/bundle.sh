@@ -1,13 +1,15 @@
 #!/usr/bin/env bash
 # Makes a folder with libmesos.so, each library that it needs but those of glibc, and their copyright notices.
 #
-# usage: apps/libmesos/bundle.sh LIBRARY FOLDER [STRIP]     STRIP: the program that removes the symbols of LIBRARY
+# usage: apps/libmesos/bundle.sh LIBRARY FOLDER [STRIP]     STRIP: the program that removes the symbols of LIBRARY and of GCC's libraries
 #
 # The copies get names of their own, such as libmesos-stdc++.so.6. Under its usual name the loader would take the library
 # that the JVM has already loaded or that LD_LIBRARY_PATH offers, and fail if that one is older.
 set -euo pipefail
 library=$1 folder=$2 strip=${3:-true}
 of_glibc='^(ld-linux.*|ld64|lib(c|m|dl|rt|pthread|resolv))[.]so'
+of_gcc='lib(stdc[+][+]|gcc_s|atomic)[.]so'
+copyright=$(dirname "$0")/../../tools/packaging/debian/copyright
 
 copy_notice() { # FILE NAME
   local package
@@ -18,20 +20,16 @@ copy_notice() { # FILE NAME
       dpkg-query --show --showformat 'From the package ${Package} ${Version}, whose source is ${source:Package}.\n\n' "$package"
       cat "/usr/share/doc/${package%%:*}/copyright"
     } >"$new/$2.copyright"
+  elif [[ ${1##*/} =~ $of_gcc ]]; then
+    # The compiler is not from a package of this system.
+    {
+      echo "This is ${1##*/}, a runtime library of $(readelf --string-dump=.comment "$1" 2>/dev/null | grep -m 1 -o 'GCC.*' || echo GCC)."
+      echo
+      sed -n '/^Files: .*libstdc++/,/^$/p' "$copyright" | tail -n +2
+    } >"$new/$2.copyright"
   else
     echo "bundle: found no copyright notice for $1. Add it before you pass $folder on." >&2
   fi
-}
-
-# See drivers/older_glibc.cpp. The loader accepts a missing version whose entry has the flag VER_FLG_WEAK, which is 2.
-spare_glibc_2_36() { # FILE
-  local versions table entry
-  [[ $(objdump -T "$1" | awk '/[(]GLIBC_2.36[)]/ { print $NF }') == arc4random ]] || return 0
-  versions=$(readelf --version-info "$1" | sed -n '/^Version needs/,$p')
-  table=$(sed -n 's/.*Offset: \(0x[0-9a-f]*\).*/\1/p' <<<"$versions")
-  entry=$(sed -n 's/^ *\(0x[0-9a-f]*\): *Name: GLIBC_2.36 .*/\1/p' <<<"$versions")
-  printf '\2' | dd of="$1" bs=1 seek=$((table + entry + 4)) conv=notrunc status=none
-  patchelf --clear-symbol-version arc4random "$1"
 }
 
 # Each file needs its own RUNPATH, as that is not inherited. Old versions of patchelf can do only one change at a time.
@@ -46,7 +44,7 @@ adopt() { # NAME
       file=$(realpath -e "$(sed -n "s/^\t$name => \(.*\) (0x.*/\1/p" <<<"$found")")
       install -m 644 "$file" "$new/$own"
       copy_notice "$file" "$own"
-      spare_glibc_2_36 "$new/$own"
+      if [[ $name =~ $of_gcc ]]; then "$strip" "$new/$own"; fi
       adopt "$own"
     fi
   done
@@ -66,6 +64,6 @@ rm -rf "$new"
 install -D -m 644 "$library" "$new/libmesos.so"
 "$strip" "$new/libmesos.so" # First, as strip can damage what patchelf has written.
 adopt libmesos.so
-install -m 644 "$(dirname "$0")/../../tools/packaging/debian/copyright" "$new/libmesos.so.copyright"
+install -m 644 "$copyright" "$new/libmesos.so.copyright"
 rm -rf "$folder"
 mv "$new" "$folder"

@@ -28,7 +28,7 @@ class Library(JavaCase):
     def test_it_has_one_symbol_for_each_native_method_and_exports_only_those_of_jni(self) -> None:
         exported = set(subprocess.check_output(["nm", "-D", "--defined-only", "-j", jvm.LIBRARY], text=True).split())
         others = [name for name in exported if not name.startswith("Java_org_apache_mesos_")]
-        self.assertCountEqual(others, ["JNI_OnLoad", "arc4random"])  # See older_glibc.cpp.
+        self.assertEqual(others, ["JNI_OnLoad"])
         with zipfile.ZipFile(jvm.JAR) as jar:
             classes = re.findall(r"(org/apache/mesos/(?:Mesos|state/).*)\.class", "\n".join(jar.namelist()))
         listing = subprocess.check_output([Path(jvm.JAVAC).with_name("javap"), "-p", "-s", "-cp", jvm.JAR, *classes], text=True)

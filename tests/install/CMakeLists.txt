@@ -88,6 +88,7 @@ if(TARGET libmesos)
 endif()
 
 meseta_install_script(package_names package_names_test.py)
+meseta_install_script(toolchain toolchain_test.py)
 meseta_install_script(tune tune_test.py)
 
 # The tests of a part are left out with it. So a developer's tests must not pass if a package is missing.
@@ -110,8 +111,10 @@ if(NOT left_out AND PROJECT_IS_TOP_LEVEL)
                         ENVIRONMENT "MESETA_PACKAGES=${packages}" ${building})
   meseta_install_script(lintian packages_test.py "${PROJECT_BINARY_DIR}" Lintian BUSY 20 ENVIRONMENT "MESETA_PACKAGES=${packages}")
   meseta_install_script(chroot chroot_test.py "${PROJECT_BINARY_DIR}" BUSY 180 TIMEOUT 1800 ENVIRONMENT "MESETA_PACKAGES=${packages}")
+  meseta_install_script(runtime runtime_test.py "${PROJECT_BINARY_DIR}" BUSY 60 TIMEOUT 1200
+                        ENVIRONMENT "MESETA_PACKAGES=${packages}" ${building})
   meseta_install_script(guides guides_test.py "${PROJECT_BINARY_DIR}" OWN_NETWORK BUSY 40 TIMEOUT 1200
                         ENVIRONMENT "MESETA_PACKAGES=${packages}" "MESETA=$<TARGET_FILE:meseta>")
   set_tests_properties(install.make_packages PROPERTIES FIXTURES_SETUP packages)
-  set_tests_properties(install.packages install.lintian install.chroot install.guides PROPERTIES FIXTURES_REQUIRED packages)
+  set_tests_properties(install.packages install.lintian install.chroot install.runtime install.guides PROPERTIES FIXTURES_REQUIRED packages)
 endif()

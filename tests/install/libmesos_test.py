@@ -17,6 +17,7 @@ from commands import require, run, succeeds
 
 BUILD = Path(sys.argv[1]).resolve()
 COMPILER = (os.environ.get("CXX", "c++"), "-Wl,--as-needed")
+OF_GLIBC = r"(libc|libdl|libm|ld-linux.*)[.]so"
 LOADER = """
 #include <dlfcn.h>
 #include <stdio.h>
@@ -50,18 +51,18 @@ class Folder(unittest.TestCase):
 
     def test_it_takes_only_glibc_from_the_system(self) -> None:
         for file in needed(self.library) - self.bundled():
-            self.assertRegex(file.name, r"^(libc|libm|ld-linux.*)[.]so")
+            self.assertRegex(file.name, f"^{OF_GLIBC}")
 
     def test_it_loads_on_a_system_that_has_only_glibc(self) -> None:
         chroot = ("chroot",) if os.geteuid() == 0 else ("unshare", "--map-root-user", "--root")
         require(succeeds(*chroot, "/", "true"), "the right to change the root folder")
         for file in needed(self.library):
-            if re.match(r"(libc|libm|ld-linux.*)[.]so", file.name):
+            if re.match(OF_GLIBC, file.name):
                 run("install", "-D", file, f"{self.root}{file}")
         run(*chroot, self.root, "/loader", "/moved/libmesos.so")
-        if platform.libc_ver()[1] == "2.36":  # Without this version and its function it stands for that of Ubuntu 22.04.
+        if platform.libc_ver()[1] == "2.36":  # Without this version, the library stands for the glibc of Ubuntu 22.04.
             libc = next(self.root.glob("**/libc.so.6"))
-            libc.write_bytes(libc.read_bytes().replace(b"GLIBC_2.36\0", b"HIDDEN_2.3\0").replace(b"arc4random\0", b"old_random\0"))
+            libc.write_bytes(libc.read_bytes().replace(b"GLIBC_2.36\0", b"HIDDEN_2.3\0"))
             run(*chroot, self.root, "/loader", "/moved/libmesos.so")
 
     def test_it_loads_in_a_process_that_has_older_libraries(self) -> None:
@@ -75,7 +76,7 @@ class Folder(unittest.TestCase):
     def test_it_exports_only_what_the_jvm_calls(self) -> None:
         symbols = run("nm", "--dynamic", "--defined-only", "--format=just-symbols", self.library).split()
         self.assertIn("JNI_OnLoad", symbols)
-        self.assertEqual([symbol for symbol in symbols if not symbol.startswith(("Java_org_apache_mesos_", "JNI_On"))], ["arc4random"])
+        self.assertEqual([symbol for symbol in symbols if not symbol.startswith(("Java_org_apache_mesos_", "JNI_On"))], [])
 
     def test_it_stays_loaded_for_its_threads(self) -> None:
         self.assertIn("NODELETE", run("readelf", "--dynamic", self.library))
@@ -85,6 +86,8 @@ class Folder(unittest.TestCase):
         names = {file.name + suffix for file in (self.library, *self.bundled()) for suffix in ("", ".copyright")}
         self.assertEqual(set(os.listdir(self.library.parent)), names)
         self.assertIn("Google", next(self.library.parent.glob("*protobuf*.copyright")).read_text(encoding="utf-8"))
+        for name in ("libmesos-stdc++.so.6", "libmesos-gcc_s.so.1"):
+            self.assertIn("GCC RUNTIME LIBRARY EXCEPTION", (self.library.parent / f"{name}.copyright").read_text(encoding="utf-8"))
 
 
 if __name__ == "__main__":

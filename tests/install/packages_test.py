@@ -23,14 +23,16 @@ FOLDERS = {"meseta": r"bin|lib/(systemd/system|sysusers.d|meseta/mesos)|"
                      r"share/(man/man1|bash-completion/completions|zsh/vendor-completions|doc/meseta/.+|"
                      r"meseta/monitoring|meseta/scenarios(/\w+|/examples/slurm)?)",
            "meseta-modules": r"lib/meseta/modules|share/meseta/policies",
-           "meseta-dev": r"include/meseta/.*|lib/meseta|lib/cmake/meseta"}
+           "meseta-dev": r"include/meseta/.*|lib/meseta(?=/[^/]+[.][ao]$)|lib/cmake/meseta"}
 if "CPACK_DEBIAN_JVM_PACKAGE_NAME" in (BUILD / "CPackConfig.cmake").read_text(encoding="utf-8"):  # It needs a JDK.
     FOLDERS["meseta-libmesos"] = "lib/meseta/libmesos"
 SETTINGS = {"etc/meseta/master.yaml", "etc/meseta/agent.yaml", "etc/meseta/up.yaml", "etc/logrotate.d/meseta"}
-FIRST_PAGES = {f"usr/share/doc/meseta/{name}.md" for name in ("README", "ARCHITECTURE", "CONTRIBUTING", "STYLE")}
+UNCOMPRESSED = "uses-no-compression-for-control-tarball,uses-no-compression-for-data-tarball"
+RUNTIME = {"usr/lib/meseta/libstdc++.so.6", "usr/lib/meseta/libgcc_s.so.1"}
+FIRST_PAGES = {f"usr/share/doc/meseta/{name}.md" for name in ("README", "ARCHITECTURE", "CHANGELOG", "CONTRIBUTING", "STYLE")}
 # What the CMake package looks for, and the Debian package that has it.
 DEPENDENCIES = {"simdjson": "libsimdjson-dev",
-                "Boost": "libboost{boost}-dev", "program_options": "libboost-program-options{boost}-dev", "tl-expected": "libexpected-dev",
+                "Boost": "libboost{boost}-dev", "program_options": "libboost-program-options{boost}-dev",
                 "Protobuf": "libprotobuf-dev", "ZLIB": "zlib1g-dev", "yaml-cpp": "libyaml-cpp-dev", "PkgConfig": "pkg-config",
                 "RE2": "libre2-dev"}
 
@@ -77,6 +79,7 @@ class Packages(unittest.TestCase):
         if os.environ.get("TUNED"):
             strip, = re.findall(r"(?m)^CMAKE_STRIP:\w+=(.+)$", (BUILD / "CMakeCache.txt").read_text(encoding="utf-8"))
             run(strip, "-o", root / "usr/bin/meseta", BUILD / "meseta-tuned")
+            run("patchelf", "--set-rpath", "$ORIGIN/../lib/meseta", root / "usr/bin/meseta")
         packed, installed = tree(self.unpacked), tree(root)
         self.assertIn("usr/bin/meseta", installed)
         self.assertEqual(sorted(packed.items() ^ installed.items()), [])
@@ -87,11 +90,34 @@ class Packages(unittest.TestCase):
         self.assertIn("GNU_RELRO", headers)
         self.assertRegex(headers, r"GNU_STACK .* RW +0")  # The stack is not executable.
 
+    def test_no_file_searches_for_libraries_outside_of_the_installation(self) -> None:
+        wanted = {"bin": "$ORIGIN/../lib/meseta", "modules": "$ORIGIN/../", "libmesos": "$ORIGIN"}
+        for file in (*self.unpacked.glob("usr/bin/*"), *self.unpacked.glob("usr/lib/meseta/**/*.so*")):
+            if file.suffix != ".copyright":
+                paths = re.findall(r"Library r(?:un)?path: \[(.*)\]", run("readelf", "--dynamic", file, LC_ALL="C"))
+                has_none = file.name in ("meseta-init", "meseta-docker") or str(file.relative_to(self.unpacked)) in RUNTIME
+                self.assertEqual(paths, [] if has_none else [wanted[file.parent.name]], file)
+
+    def test_the_runtime_of_gcc_is_stripped_and_has_its_notice(self) -> None:
+        notice = (self.unpacked / "usr/share/doc/meseta/copyright").read_text(encoding="utf-8")
+        for file in RUNTIME:
+            self.assertNotIn(".symtab", run("readelf", "--sections", self.unpacked / file))
+            self.assertIn(file, notice)
+
+    def test_the_cmake_package_names_a_tool_that_is_too_old(self) -> None:
+        script = self.scratch / "find.cmake"
+        for settings, message in (("set(CMAKE_VERSION 4.3.9)", "needs CMake 4.4 or newer, but this is CMake 4.3.9"),
+                                  ("set(CMAKE_CXX_COMPILER_ID GNU)\nset(CMAKE_CXX_COMPILER_VERSION 15.2.0)", "GCC 16 .* version 15.2.0"),
+                                  ("set(CMAKE_CXX_COMPILER_ID Clang)\nset(CMAKE_CXX_COMPILER_VERSION 21.1.0)", "clang 22.* 21.1.0")):
+            script.write_text(f'{settings}\nfind_package(meseta QUIET CONFIG PATHS "{self.unpacked}/usr" NO_DEFAULT_PATH)\n'
+                              'message("${meseta_FOUND}: ${meseta_NOT_FOUND_MESSAGE}")\n', encoding="utf-8")
+            self.assertRegex(run("cmake", "-P", script), f"^0: .*{message}")
+
     def test_each_file_is_in_its_package(self) -> None:
         self.assertEqual(set(self.packages), set(FOLDERS))
         for name, folders in FOLDERS.items():
             others = {file for file in files(self.scratch / name) if not re.fullmatch(f"usr/({folders})/[^/]+", file)}
-            self.assertEqual(others, about(name) | (SETTINGS | FIRST_PAGES if name == "meseta" else set()))
+            self.assertEqual(others, about(name) | (SETTINGS | RUNTIME | FIRST_PAGES if name == "meseta" else set()))
 
     def test_the_alert_rules_are_not_only_in_the_manual(self) -> None:
         self.assertIn("usr/share/meseta/monitoring/alerts.yml", files(self.scratch / "meseta"))
@@ -165,7 +191,7 @@ class Lintian(unittest.TestCase):
         if not os.environ.get("FULL_SIZE"):
             del packages["meseta-dev"]
         # Only those of `./dev package` are compressed.
-        expected = () if os.environ.get("TUNED") else ("--suppress-tags", "uses-no-compression-for-data-tarball")
+        expected = () if os.environ.get("TUNED") else ("--suppress-tags", UNCOMPRESSED)
         run("lintian", "--fail-on", "error", *expected, "--check-part", ",".join(sorted(checks)), *packages.values(),
             PATH=f"{scratch}:{os.environ['PATH']}")
 

@@ -24,6 +24,7 @@ function(meseta_install component)
     FILE_SET HEADERS DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/meseta" COMPONENT ${component})
   install(EXPORT meseta-${component}-targets NAMESPACE meseta:: DESTINATION "${package_dir}"
     COMPONENT ${component})
+  meseta_install_hot_units(${component} ${ARGN})
 endfunction()
 
 get_property(libraries GLOBAL PROPERTY meseta_libraries)
@@ -51,11 +52,29 @@ install(FILES "${PROJECT_BINARY_DIR}/meseta-config.cmake"
               "${PROJECT_BINARY_DIR}/meseta-config-version.cmake"
   DESTINATION "${package_dir}" COMPONENT engine)
 
-# Both functions take the last arguments of install(), such as COMPONENT program.
+# The next three functions take the last arguments of install(), such as COMPONENT program.
+
+# Installs programs or modules, and replaces their whole RUNPATH with the relative path to the C++ runtime in lib/meseta.
+# CMake's own replacement would pad the RUNPATH in the build with empty entries, which make the loader search the current folder.
+function(meseta_install_binaries targets folder)
+  install(TARGETS ${targets} DESTINATION "${folder}" ${ARGN})
+  cmake_path(ABSOLUTE_PATH folder BASE_DIRECTORY "${CMAKE_INSTALL_PREFIX}" OUTPUT_VARIABLE absolute)
+  file(RELATIVE_PATH runtime "${absolute}" "${CMAKE_INSTALL_PREFIX}/lib/meseta")
+  foreach(target IN LISTS targets)
+    get_target_property(options ${target} LINK_OPTIONS)
+    if(NOT "-static" IN_LIST options)
+      set_target_properties(${target} PROPERTIES BUILD_WITH_INSTALL_RPATH ON INSTALL_RPATH_USE_LINK_PATH ON
+                            INSTALL_RPATH "${CMAKE_BUILD_RPATH};/nonexistent/${runtime}")  # The last entry reserves space.
+      install(CODE "get_filename_component(file [[${folder}/$<TARGET_FILE_NAME:${target}>]] ABSOLUTE BASE_DIR \"\${CMAKE_INSTALL_PREFIX}/\")
+                    file(RPATH_SET FILE \"\$ENV{DESTDIR}\${file}\" NEW_RPATH [[$ORIGIN/${runtime}]])" ${ARGN})
+    endif()
+  endforeach()
+endfunction()
+
 function(meseta_install_modules)
   get_property(modules GLOBAL PROPERTY meseta_modules)
   if(modules)
-    install(TARGETS ${modules} LIBRARY DESTINATION lib/meseta/modules ${ARGN})
+    meseta_install_binaries("${modules}" lib/meseta/modules ${ARGN})
   endif()
   if(MESETA_WITH_LUA)
     install(DIRECTORY libs/modules/policies DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" ${ARGN})
@@ -74,7 +93,13 @@ function(meseta_install_programs)
     return()
   endif()
   get_property(helpers GLOBAL PROPERTY meseta_helpers)
-  install(TARGETS meseta ${helpers} ${ARGN})
+  set(programs meseta ${helpers})
+  meseta_install_binaries("${programs}" "${CMAKE_INSTALL_BINDIR}" ${ARGN})
+  install(FILES "${meseta_cxx_runtime}" DESTINATION lib/meseta RENAME libstdc++.so.6 ${ARGN})
+  # std::format needs a newer libgcc_s than Debian 12 has.
+  cmake_path(REPLACE_FILENAME meseta_cxx_runtime libgcc_s.so.1 OUTPUT_VARIABLE libgcc)
+  file(REAL_PATH "${libgcc}" libgcc)
+  install(FILES "${libgcc}" DESTINATION lib/meseta RENAME libgcc_s.so.1 ${ARGN})
   install(DIRECTORY scenarios DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" ${ARGN})
   set(scripts Manual Docs)
   if(TARGET cli_linux)
@@ -94,6 +119,12 @@ function(meseta_install_programs)
       get_filename_component(data "@CMAKE_INSTALL_DATADIR@" ABSOLUTE BASE_DIR "${prefix}")
       get_filename_component(doc "@CMAKE_INSTALL_DOCDIR@" ABSOLUTE BASE_DIR "${prefix}")
       get_filename_component(man "@CMAKE_INSTALL_MANDIR@" ABSOLUTE BASE_DIR "${prefix}")
+      foreach(library libstdc++.so.6 libgcc_s.so.1)
+        file(RPATH_REMOVE FILE "$ENV{DESTDIR}${prefix}/lib/meseta/${library}")
+        if(CMAKE_INSTALL_DO_STRIP)
+          execute_process(COMMAND "@CMAKE_STRIP@" "$ENV{DESTDIR}${prefix}/lib/meseta/${library}" COMMAND_ERROR_IS_FATAL ANY)
+        endif()
+      endforeach()
       string(MD5 scratch "$ENV{DESTDIR}${prefix}")
       set(scratch "@PROJECT_BINARY_DIR@/installing-${scratch}")
       file(REMOVE_RECURSE "${scratch}")

@@ -2,7 +2,7 @@
 # Each file has its path in the source without a leading libs/ or tools/, and the links follow it. A link to the rest of the source
 # becomes plain text.
 
-set(manual README.md ARCHITECTURE.md CONTRIBUTING.md STYLE.md bench/README.md bench/peers/README.md)
+set(manual README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md STYLE.md bench/README.md bench/peers/README.md)
 foreach(folder docs libs/modules/policies tools/packaging/monitoring)
   file(GLOB_RECURSE files RELATIVE "${source}" "${source}/${folder}/*")
   list(FILTER files EXCLUDE REGEX "/([.][^/]*|__pycache__|build[^/.]*)(/|$)")

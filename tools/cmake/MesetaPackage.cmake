@@ -60,10 +60,10 @@ set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
 find_package(Boost 1.81 REQUIRED CONFIG)
 set(boost "${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}")
 string(JOIN ", " CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "${same_meseta}" libboost${boost}-dev libboost-program-options${boost}-dev
-       libexpected-dev libprotobuf-dev libre2-dev libsimdjson-dev libyaml-cpp-dev pkg-config zlib1g-dev)
-set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "cmake (>= 3.25), g++ | clang, make | ninja-build")
-# Only the component testing needs these.
-set(CPACK_DEBIAN_DEV_PACKAGE_SUGGESTS "libgmock-dev, libgtest-dev, librapidcheck-dev")
+       libprotobuf-dev libre2-dev libsimdjson-dev libyaml-cpp-dev pkg-config zlib1g-dev)
+set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "make | ninja-build")
+# Debian 12 and 13 have no such versions of the two tools. Only the component testing needs the libraries.
+set(CPACK_DEBIAN_DEV_PACKAGE_SUGGESTS "cmake (>= 4.4), g++ (>= 4:16), libgmock-dev, libgtest-dev, librapidcheck-dev")
 
 # It does not depend on meseta, as the machine of a framework needs nothing else.
 if(TARGET libmesos)
