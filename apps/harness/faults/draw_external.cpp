@@ -142,7 +142,10 @@ class EpisodeDrawer {
     const std::uint64_t first = on == On::Subscribe ? 2 : 1;
     return {.on = on, .number = static_cast<std::uint32_t>(first + below(most)), .delay = {}};
   }
-  FaultTrigger while_it_runs() { return later(at({On::Update}), short_span()); }
+  FaultTrigger while_it_runs() {
+    const FaultTrigger trigger = at({On::Update});
+    return later(trigger, short_span());
+  }
   FaultTrigger at_any_moment() {
     if (below(4) == 0) return while_it_runs();
     return at({On::Accept, On::Accept, On::Update, On::Acknowledge, On::Offers});
@@ -210,7 +213,8 @@ class EpisodeDrawer {
             {ExternalKind::LoseCall, {.on = On::Revive}}};
   }
   Drawn failed_launch() {
-    return {agent_fault(ClusterKind::FailLaunches, at({On::Accept}), short_span())};
+    const FaultTrigger trigger = at({On::Accept});
+    return {agent_fault(ClusterKind::FailLaunches, trigger, short_span())};
   }
   Drawn maintenance(ClusterKind kind) {
     const FaultTrigger trigger = while_it_runs();

@@ -89,9 +89,9 @@ MESOS_NATIVE(
     MesosSchedulerDriver_launchTasks__Lorg_apache_mesos_Protos_00024OfferID_2Ljava_util_Collection_2Lorg_apache_mesos_Protos_00024Filters_2)
 (JNIEnv* env, jobject self, jobject offer_id, jobject tasks, jobject filters) {
   return BoundScheduler::call(env, self, [&](Java java, auto& driver, const auto& classes) {
-    return driver.launch_tasks({classes.offer_id.bytes_of(java, offer_id)},
-                               classes.task_info.bytes_of_each(java, tasks),
-                               classes.filters.bytes_of(java, filters));
+    const auto offer = classes.offer_id.bytes_of(java, offer_id);
+    const auto task_list = classes.task_info.bytes_of_each(java, tasks);
+    return driver.launch_tasks({offer}, task_list, classes.filters.bytes_of(java, filters));
   });
 }
 
@@ -100,26 +100,26 @@ MESOS_NATIVE(
     MesosSchedulerDriver_launchTasks__Ljava_util_Collection_2Ljava_util_Collection_2Lorg_apache_mesos_Protos_00024Filters_2)
 (JNIEnv* env, jobject self, jobject offer_ids, jobject tasks, jobject filters) {
   return BoundScheduler::call(env, self, [&](Java java, auto& driver, const auto& classes) {
-    return driver.launch_tasks(classes.offer_id.bytes_of_each(java, offer_ids),
-                               classes.task_info.bytes_of_each(java, tasks),
-                               classes.filters.bytes_of(java, filters));
+    const auto offers = classes.offer_id.bytes_of_each(java, offer_ids);
+    const auto task_list = classes.task_info.bytes_of_each(java, tasks);
+    return driver.launch_tasks(offers, task_list, classes.filters.bytes_of(java, filters));
   });
 }
 
 MESOS_NATIVE(jobject, MesosSchedulerDriver_acceptOffers)
 (JNIEnv* env, jobject self, jobject offer_ids, jobject operations, jobject filters) {
   return BoundScheduler::call(env, self, [&](Java java, auto& driver, const auto& classes) {
-    return driver.accept_offers(classes.offer_id.bytes_of_each(java, offer_ids),
-                                classes.operation.value().bytes_of_each(java, operations),
-                                classes.filters.bytes_of(java, filters));
+    const auto offers = classes.offer_id.bytes_of_each(java, offer_ids);
+    const auto operation_list = classes.operation.value().bytes_of_each(java, operations);
+    return driver.accept_offers(offers, operation_list, classes.filters.bytes_of(java, filters));
   });
 }
 
 MESOS_NATIVE(jobject, MesosSchedulerDriver_declineOffer)
 (JNIEnv* env, jobject self, jobject offer_id, jobject filters) {
   return BoundScheduler::call(env, self, [&](Java java, auto& driver, const auto& classes) {
-    return driver.decline_offer(classes.offer_id.bytes_of(java, offer_id),
-                                classes.filters.bytes_of(java, filters));
+    const auto offer = classes.offer_id.bytes_of(java, offer_id);
+    return driver.decline_offer(offer, classes.filters.bytes_of(java, filters));
   });
 }
 
@@ -165,9 +165,9 @@ MESOS_NATIVE(jobject, MesosSchedulerDriver_acknowledgeStatusUpdate)
 MESOS_NATIVE(jobject, MesosSchedulerDriver_sendFrameworkMessage)
 (JNIEnv* env, jobject self, jobject executor_id, jobject agent_id, jobject data) {
   return BoundScheduler::call(env, self, [&](Java java, auto& driver, const auto& classes) {
-    return driver.send_framework_message(classes.executor_id.bytes_of(java, executor_id),
-                                         classes.agent_id.bytes_of(java, agent_id),
-                                         java.bytes_of(data, "data"));
+    const auto executor = classes.executor_id.bytes_of(java, executor_id);
+    const auto agent = classes.agent_id.bytes_of(java, agent_id);
+    return driver.send_framework_message(executor, agent, java.bytes_of(data, "data"));
   });
 }
 
@@ -181,8 +181,8 @@ MESOS_NATIVE(jobject, MesosSchedulerDriver_reconcileTasks)
 MESOS_NATIVE(jobject, MesosSchedulerDriver_updateFramework)
 (JNIEnv* env, jobject self, jobject framework, jobject suppressed_roles) {
   return BoundScheduler::call(env, self, [&](Java java, auto& driver, const auto& classes) {
-    return driver.update_framework(classes.framework_info.bytes_of(java, framework),
-                                   role_names(java, suppressed_roles), "");
+    const auto info = classes.framework_info.bytes_of(java, framework);
+    return driver.update_framework(info, role_names(java, suppressed_roles), "");
   });
 }
 
@@ -190,9 +190,9 @@ MESOS_NATIVE(jobject, MesosSchedulerDriver_updateFrameworkWithConstraints)
 (JNIEnv* env, jobject self, jobject framework, jobject suppressed_roles, jobject constraints) {
   return BoundScheduler::call(env, self, [&](Java java, auto& driver, const auto& classes) {
     const MessageClass type(java, "OfferConstraints", "org/apache/mesos/scheduler/Protos");
-    return driver.update_framework(classes.framework_info.bytes_of(java, framework),
-                                   role_names(java, suppressed_roles),
-                                   type.bytes_of(java, constraints));
+    const auto info = classes.framework_info.bytes_of(java, framework);
+    const auto roles = role_names(java, suppressed_roles);
+    return driver.update_framework(info, roles, type.bytes_of(java, constraints));
   });
 }
 

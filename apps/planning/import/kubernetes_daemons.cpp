@@ -111,9 +111,9 @@ std::map<std::string, Daemon> find_daemons(std::vector<PodGroup>& groups) {
 DaemonSet read_daemon_set(Field set, const std::string& space) {
   const Field pod = set["spec"]["template"];
   const Field status = set["status"];
-  DaemonSet daemon_set{.pod = read_template(pod, "DaemonSet", space, {}),
-                       .pods = std::max(status["currentNumberScheduled"].integer().value_or(0),
-                                        status["desiredNumberScheduled"].integer().value_or(0))};
+  DaemonSet daemon_set{.pod = read_template(pod, "DaemonSet", space, {})};
+  const auto current = status["currentNumberScheduled"].integer().value_or(0);
+  daemon_set.pods = std::max(current, status["desiredNumberScheduled"].integer().value_or(0));
   make_daemon(pod["spec"], daemon_set.pod.rules);
   daemon_set.pod.rules.name = space + "." + set["metadata"]["name"].scalar();
   return daemon_set;

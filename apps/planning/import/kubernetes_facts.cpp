@@ -93,7 +93,8 @@ bool Facts::read(Field object, std::string_view kind, const std::string& space) 
     add(kQuotaFact, space + "/" + name).labels = PodQuota::read(object).fact();
     infer_from_pod({.space = space});
   } else if (kind == "MutatingWebhookConfiguration") {
-    add_webhooks(read_value(object["metadata"]["name"]), Webhook::read(object));
+    const std::string configuration = read_value(object["metadata"]["name"]);
+    add_webhooks(configuration, Webhook::read(object));
   } else {
     return read_storage(object, kind, space);
   }

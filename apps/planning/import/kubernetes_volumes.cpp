@@ -117,7 +117,8 @@ bool Facts::read_storage(Field object, std::string_view kind, const std::string&
   }
   const Field claim = object["spec"]["claimRef"];
   if (claim && !is_one_of(object["status"]["phase"].text(), {"Released", "Failed"})) {
-    add("PersistentVolume", name).name = claim["namespace"].scalar() + "/" + claim["name"].scalar();
+    const std::string claim_space = claim["namespace"].scalar();
+    add("PersistentVolume", name).name = claim_space + "/" + claim["name"].scalar();
   }
   return true;
 }

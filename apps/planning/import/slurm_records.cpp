@@ -101,8 +101,9 @@ SlurmNodes nodes_of_record(const SlurmRecord& record) {
 SlurmNodes nodes_of_conf(const SlurmConf& conf, const SlurmListing& line) {
   constexpr std::int64_t kPartsMax = 10'000;
   const auto parts = [&](std::string_view key) { return line.number(key, kPartsMax).value_or(1); };
-  const std::int64_t sockets =
-      line.has("SocketsPerBoard") ? parts("Boards") * parts("SocketsPerBoard") : parts("Sockets");
+  const bool has_boards = line.has("SocketsPerBoard");
+  const std::int64_t boards = has_boards ? parts("Boards") : 1;
+  const std::int64_t sockets = boards * parts(has_boards ? "SocketsPerBoard" : "Sockets");
   const std::int64_t threads = parts("ThreadsPerCore");
   const std::int64_t cpus =
       line.number("CPUs", 1'000'000).value_or(sockets * parts("CoresPerSocket") * threads);

@@ -42,8 +42,8 @@ bool is_without_pods(Field object, std::string_view kind) {
 // Returns the number of pods that the workload runs at the same time.
 std::int64_t wanted_pods(Field spec, std::string_view kind) {
   if (!kind.ends_with("Job")) return spec["replicas"].integer(0, kReplicasMax).value_or(1);
-  return std::min(spec["parallelism"].integer(0, kReplicasMax).value_or(1),
-                  spec["completions"].integer().value_or(kReplicasMax));
+  const std::int64_t parallelism = spec["parallelism"].integer(0, kReplicasMax).value_or(1);
+  return std::min(parallelism, spec["completions"].integer().value_or(kReplicasMax));
 }
 
 void read_update_strategy(Field strategy, WantedWorkload& into) {
