@@ -114,17 +114,14 @@ add_test(NAME rules_test COMMAND "${python}" tools/rules/rules_test.py
 add_test(NAME mutants_test COMMAND "${python}" tools/mutants/mutants_test.py
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 add_test(NAME due_test COMMAND "${python}" tools/checks/due_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-set_tests_properties(rules rules_test mutants_test due_test PROPERTIES LABELS tidy)
+add_test(NAME new_lines_test COMMAND "${python}" tools/lint/new_lines_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+set_tests_properties(rules rules_test mutants_test due_test new_lines_test PROPERTIES LABELS tidy)
 
-if(meseta_has_cold_units AND NOT MESETA_ALL_COLD)
-  set(archives)
-  foreach(library IN LISTS libraries)
-    get_target_property(type ${library} TYPE)
-    if(type STREQUAL "STATIC_LIBRARY")
-      list(APPEND archives "$<TARGET_FILE:${library}>")
-    endif()
-  endforeach()
-  add_test(NAME cold_units COMMAND "${python}" tests/cold_units_test.py "${CMAKE_NM}" ${archives}
+if(TARGET cli_linux AND CMAKE_UNITY_BUILD AND NOT MESETA_ALL_COLD AND NOT MESETA_SANITIZE)
+  set(archives ${libraries})
+  list(FILTER archives EXCLUDE REGEX "^(bench_.*|engine_ports|module|testing)$")
+  list(TRANSFORM archives REPLACE "^.+$" "$<TARGET_FILE:\\0>")
+  add_test(NAME cold_units COMMAND "${python}" tests/cold_units_test.py "${CMAKE_NM}" $<TARGET_FILE:meseta> ${archives}
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(cold_units PROPERTIES LABELS tidy)
 endif()

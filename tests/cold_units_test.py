@@ -1,29 +1,36 @@
 #!/usr/bin/env python3
-"""The linker cannot give optimised code a function of a cold unit in place of its own copy (tools/cmake/cold_unit.sh).
+"""A program has the optimised copy of each inline function that a hot unit calls (meseta_link_first() in tools/cmake).
 
-    tests/cold_units_test.py NM LIBRARY...
+    tests/cold_units_test.py NM PROGRAM LIBRARY...
+
+The copies of a function are told apart by their sizes.
 """
 
+import collections
+import re
 import subprocess
 import sys
 import unittest
+from collections.abc import Iterator
+
+
+def symbols(*files: str) -> Iterator[tuple[str, str, str, int]]:
+    """Yields the file or member, the name, the type and the size of each C++ symbol."""
+    listed = subprocess.check_output([sys.argv[1], "--defined-only", "--portability", "--print-file-name", "--no-sort", *files], text=True)
+    for place, name, kind, size in re.findall(r"(?m)^(.*): (_Z\S+) (\w) \w+ (\w+)$", listed):
+        yield place, name, kind, int(size, 16)
 
 
 class ColdUnits(unittest.TestCase):
-    def test_no_function_is_defined_by_both_a_cold_and_a_hot_unit(self) -> None:
-        listed = subprocess.run([sys.argv[1], "--defined-only", "--format=sysv", "--print-file-name", *sys.argv[2:]],
-                                check=True, text=True, stdout=subprocess.PIPE).stdout
-        cold: set[str] = set()
-        hot: set[str] = set()
-        for place, _, binding, kind, *_ in (line.split("|") for line in listed.splitlines() if "|" in line):
-            unit, _, name = place.rpartition(":")
-            name, binding = name.strip(), binding.strip()
-            is_function = binding == "W" and kind.strip() == "FUNC"
-            is_table_of_visit = binding == "V" and "_S_vtableE" in name
-            if name.startswith("_Z") and (is_function or is_table_of_visit):
-                (cold if "_cold_" in unit.rpartition(":")[2] else hot).add(name)
-        self.assertTrue(cold and hot)
-        self.assertEqual(sorted(cold & hot)[:5], [])
+    def test_the_linker_has_kept_the_copies_of_the_hot_units(self) -> None:
+        hot: dict[str, set[int]] = collections.defaultdict(set)
+        cold: dict[str, set[int]] = collections.defaultdict(set)
+        for place, name, kind, size in symbols(*sys.argv[3:]):
+            if kind == "W" and (unit := re.search(r"(_cold)?_\d+\.cpp\.o\]$", place)):
+                (cold if unit[1] else hot)[name].add(size)
+        kept = {name: size for _, name, _, size in symbols(sys.argv[2]) if name in hot}
+        self.assertTrue([name for name in kept if cold[name] - hot[name]], "no function has both kinds of copies")
+        self.assertEqual([name for name, size in kept.items() if size not in hot[name]][:5], [])
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@
 #     tools/fuzz.sh NAME SECONDS
 set -euo pipefail
 name=$1 seconds=$2
-program=build/tests/fuzz/$name out=build/fuzz/$name
+program=build-second/tests/fuzz/$name out=build/fuzz/$name
 
 # The corpus stays, so the next run continues with it.
 mkdir -p "$out/corpus"

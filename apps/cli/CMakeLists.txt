@@ -12,7 +12,6 @@ meseta_embed(cli help_files "examples=${CMAKE_CURRENT_SOURCE_DIR}/manual/example
 
 # The program finds the scenarios by this link in the build, and by this relative path in an installation.
 file(CREATE_LINK "${PROJECT_SOURCE_DIR}/scenarios" "${PROJECT_BINARY_DIR}/shipped_scenarios" SYMBOLIC)
-include(GNUInstallDirs)
 file(RELATIVE_PATH scenarios "${CMAKE_INSTALL_FULL_BINDIR}" "${CMAKE_INSTALL_FULL_DATADIR}/meseta/scenarios")
 
 set(build_info "${CMAKE_CURRENT_BINARY_DIR}/build_info.cpp")

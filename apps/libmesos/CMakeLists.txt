@@ -29,8 +29,10 @@ target_compile_options(mesos_jni PRIVATE -fno-semantic-interposition -ffunction-
 target_compile_definitions(mesos_jni PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"" MESETA_WITH_ZOOKEEPER
                                              $<$<BOOL:${MESETA_WITH_ETCD}>:MESETA_WITH_ETCD>)
 target_include_directories(mesos_jni SYSTEM PUBLIC "${JNI_INCLUDE_DIR}" "${JNI_INCLUDE_DIR}/linux")
-target_link_libraries(mesos_jni PUBLIC api_mesos_proto Boost::headers tl::expected OpenSSL::SSL simdjson::simdjson ZLIB::ZLIB
+target_link_libraries(mesos_jni PUBLIC api_mesos_proto Boost::headers OpenSSL::SSL simdjson::simdjson ZLIB::ZLIB
                                        "${ZOOKEEPER_LIBRARY}")
+get_property(optimised TARGET api_mesos_proto PROPERTY MESETA_FIRST_OBJECTS)
+target_link_options(mesos_jni PRIVATE ${optimised})  # See meseta_link_first().
 # nodelete: threads of the library may still run when the JVM unloads it. wrap: see drivers/no_exit_handlers.cpp.
 set(exports "${CMAKE_CURRENT_SOURCE_DIR}/exports.map")
 target_link_options(mesos_jni PRIVATE LINKER:-z,defs,-z,nodelete,-z,noexecstack,-z,relro,-z,now,--as-needed,--gc-sections

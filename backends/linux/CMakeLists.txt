@@ -50,7 +50,6 @@ meseta_borrow(volume_sources backends/linux/containers/init mount_calls mount_po
 add_library(volume_setup OBJECT ${volume_sources})
 meseta_compile_options(volume_setup)
 meseta_join(volume_setup COLD ALL)
-target_compile_features(volume_setup PRIVATE cxx_std_20)
 target_include_directories(volume_setup PRIVATE ${meseta_include_roots})
 target_sources(backends_linux PRIVATE $<TARGET_OBJECTS:volume_setup>)
 target_compile_definitions(backends_linux PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"" ${stores})

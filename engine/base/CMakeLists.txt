@@ -1,3 +1,2 @@
 find_package(Boost 1.81 CONFIG REQUIRED)
-find_package(tl-expected REQUIRED)
-meseta_library(engine_base INTERNAL error utf8 try DEPS Boost::headers tl::expected)
+meseta_library(engine_base INTERNAL error utf8 try DEPS Boost::headers)

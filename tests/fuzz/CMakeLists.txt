@@ -1,8 +1,8 @@
-# Fuzzers: NAME_fuzzer.cpp becomes build/tests/fuzz/NAME. `./dev fuzz` builds and runs them.
+# Fuzzers: with the preset `second`, NAME_fuzzer.cpp becomes build-second/tests/fuzz/NAME. `./dev fuzz` builds and runs them.
 #
-# Only the readers are compiled again, with coverage and sanitizers. They are linked before the libraries of
-# the release build, so their definitions win over those in there.
-if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang" OR MESETA_SANITIZE OR NOT TARGET meseta)
+# Only the readers are compiled again, with coverage and sanitizers. They are linked before the ordinary libraries, so their
+# definitions win. That holds only without hot units, which would be linked first.
+if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang" OR NOT MESETA_ALL_COLD OR MESETA_SANITIZE OR NOT TARGET meseta)
   return()
 endif()
 

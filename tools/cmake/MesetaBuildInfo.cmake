@@ -3,7 +3,7 @@
 #   cmake -Dsource=FOLDER -Dscenarios=PATH -Doutput=FILE -P MesetaBuildInfo.cmake
 #
 # PATH leads from the installed program to the installed scenarios. FILE is touched only if its text changes.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 set(commit "$Format:%H$")  # `git archive` fills it in.
 set(changes "")

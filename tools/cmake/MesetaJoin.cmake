@@ -6,39 +6,45 @@
 #
 # PRECOMPILED: the kind of precompiled header (MesetaPrecompile.cmake).
 # COLD: ALL, or patterns for sources, relative to the current folder and without `.cpp`. One with `!` takes sources out again.
-# Cold sources run seldom, or beside much slower calls of the kernel. They are not optimised, which saves three quarters of their
-# time. cold_unit.sh keeps their code out of the hot units.
+# Cold sources run seldom, or beside much slower calls of the kernel. They are not optimised, which saves most of their
+# compile time.
 # EXCEPTIONS: such patterns for the sources that need exceptions, in a target that is compiled without. They get units of their own.
 
 # A larger unit saves little more, and is compiled again for each change of a source.
 set(meseta_hot_sources_max 45)
-set(meseta_cold_sources_max 50)
+set(meseta_cold_sources_max 100)
 if(MESETA_ALL_COLD)
   set(meseta_hot_sources_max 100)  # Such a program is built once.
 endif()
 
-# cold_unit.sh cannot rename the groups of constructors that g++ makes, or symbols in the files of link-time optimisation,
-# which builds with profiles lead to. MesetaTune.cmake gives such flags only to hot units.
-set(meseta_has_cold_units FALSE)
-if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT CMAKE_INTERPROCEDURAL_OPTIMIZATION
-   AND NOT CMAKE_CXX_FLAGS MATCHES "-flto|-fprofile-")
-  set(meseta_has_cold_units TRUE)
+set(meseta_cold_flags -O0)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  list(APPEND meseta_cold_flags -ffold-simple-inlines)
 endif()
 
 # With sanitizers these targets are cold as a whole. That saves most of the compiler's time, and the tests spend little time in them.
 string(JOIN "|" meseta_cold_with_sanitizers api backends_linux "cli.*" harness "meseta_(archive|init)"
-       "model_(components|reader|results|scenario|traces)" "modules_.*" "planning.*" services)
+       "model_(components|reader|results|scenario|traces)" "modules_.*" "planning.*" services text)
 
-# Sanitized cold units give their inline functions another suffix than the tests, which are cold but not sanitized. Otherwise the
-# linker would keep the copies of the tests, and the libraries would call functions that check nothing.
-set(meseta_cold_unit "${CMAKE_CURRENT_LIST_DIR}/cold_unit.sh")
-set(meseta_sanitized_cold_unit "${PROJECT_BINARY_DIR}/sanitized_cold_unit.sh")
-if(MESETA_SANITIZE)
-  file(READ "${meseta_cold_unit}" script)
-  string(REPLACE [[".unoptimised"]] [[".sanitized"]] script "${script}")
-  file(GENERATE OUTPUT "${meseta_sanitized_cold_unit}" CONTENT "${script}" FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${meseta_cold_unit}")
-endif()
+# Each unit has its own copies of the inline functions and templates that it calls, and the linker keeps the first copy that it sees.
+# So a program gets these units of a library as objects, ahead of its own objects and of all archives. Otherwise optimised code would
+# call the unoptimised std::sort of a cold unit or a test.
+function(meseta_link_first library)
+  foreach(unit IN LISTS ARGN)
+    cmake_path(GET unit FILENAME name)
+    set(built "$<FILTER:$<TARGET_OBJECTS:${library}>,INCLUDE,/${name}[.]o$>")
+    set(object "$<BUILD_INTERFACE:${built}>$<INSTALL_INTERFACE:$<INSTALL_PREFIX>/${CMAKE_INSTALL_LIBDIR}/meseta/${name}.o>")
+    target_link_options(${library} INTERFACE "$<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:${object}>")
+    set_property(TARGET ${library} APPEND PROPERTY MESETA_FIRST_OBJECTS "${built}")
+  endforeach()
+endfunction()
+
+function(meseta_install_hot_units component)
+  foreach(library IN LISTS ARGN)
+    get_property(objects TARGET ${library} PROPERTY MESETA_FIRST_OBJECTS)
+    install(FILES ${objects} DESTINATION "${CMAKE_INSTALL_LIBDIR}/meseta" COMPONENT ${component})
+  endforeach()
+endfunction()
 
 # The sources of the next unit: as many whole folders as fit, or an equal part of a folder that is too large.
 function(meseta_next_unit out sources_max sources)
@@ -111,7 +117,7 @@ function(meseta_add_units target name)
   cmake_parse_arguments(PARSE_ARGV 2 arg "" "PRECOMPILED" "OPTIONS;COLD;SOURCES")
   set(hot ${arg_SOURCES})
   set(cold)
-  if(meseta_has_cold_units AND NOT MESETA_ALL_COLD)
+  if(NOT MESETA_ALL_COLD)
     meseta_named_sources(cold "${arg_COLD}" "${hot}")
   endif()
   list(REMOVE_ITEM hot "" ${cold})
@@ -123,16 +129,16 @@ function(meseta_add_units target name)
   if(MESETA_ALL_COLD)
     list(APPEND cold ${hot})
     set(hot)
-  elseif(cold)
-    set(launcher "${meseta_cold_unit}")
-    get_target_property(is_sanitized ${target} MESETA_SANITIZED)
-    if(is_sanitized)
-      set(launcher "${meseta_sanitized_cold_unit}")
-    endif()
-    set_target_properties(${target} PROPERTIES CXX_COMPILER_LAUNCHER
-      "${launcher};${CMAKE_NM};${CMAKE_OBJCOPY};${CMAKE_CXX_COMPILER_LAUNCHER}")
   endif()
-  set_property(SOURCE ${cold} APPEND PROPERTY COMPILE_OPTIONS -O0)
+  set_property(SOURCE ${cold} APPEND PROPERTY COMPILE_OPTIONS ${meseta_cold_flags})
+  meseta_optimise(${target} ${hot})
+  get_target_property(type ${target} TYPE)
+  get_target_property(is_sanitized ${target} MESETA_SANITIZED)
+  if(type STREQUAL "STATIC_LIBRARY" AND is_sanitized)
+    meseta_link_first(${target} ${hot} ${cold})  # The copies of the tests are not sanitized.
+  elseif(type STREQUAL "STATIC_LIBRARY")
+    meseta_link_first(${target} ${hot})
+  endif()
   if(arg_PRECOMPILED AND hot)
     meseta_precompile(${target} ${arg_PRECOMPILED} UNITS ${hot})
   endif()
@@ -143,9 +149,7 @@ endfunction()
 
 function(meseta_join target)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "PRECOMPILED" "COLD;EXCEPTIONS")
-  if(MESETA_SANITIZE AND target STREQUAL "text")
-    set(arg_COLD * !boost_errors)  # A cold unit would rename its weak functions, which other units call.
-  elseif(MESETA_SANITIZE AND target MATCHES "^(${meseta_cold_with_sanitizers})$")
+  if(MESETA_SANITIZE AND target MATCHES "^(${meseta_cold_with_sanitizers})$")
     set(arg_COLD ALL)
   endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
@@ -184,8 +188,11 @@ function(meseta_join_generated target)
     string(APPEND text "#define schemas schemas${own}\n#define file_default_instances instances${own}\n"
                        "#include \"${source}\"\n#undef schemas\n#undef file_default_instances\n")
   endforeach()
-  set(unit "${CMAKE_CURRENT_BINARY_DIR}/joined/${target}.pb.cc")
+  set(unit "${CMAKE_CURRENT_BINARY_DIR}/joined/${target}_0.cpp")
   file(CONFIGURE OUTPUT "${unit}" CONTENT "${text}" @ONLY)
   set_source_files_properties(${ARGN} PROPERTIES HEADER_FILE_ONLY ON)
   target_sources(${target} PRIVATE "${unit}")
+  if(NOT MESETA_ALL_COLD)
+    meseta_link_first(${target} "${unit}")
+  endif()
 endfunction()

@@ -1,28 +1,32 @@
-# Tells the optimiser of clang where its work pays, as it takes three quarters of the time of a build.
+# Tells the optimiser of GCC where its work pays, as it takes most of the time of a build.
 
-set(meseta_not_inlined_file "${CMAKE_CURRENT_LIST_DIR}/not_inlined.txt")
-file(STRINGS "${meseta_not_inlined_file}" meseta_not_inlined REGEX "^[^#]")
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${meseta_not_inlined_file}")
+# An event passes through dozens of small functions of these libraries.
+set(meseta_hottest_libraries "^(engine_[a-z]+|model_workload|backends_sim|bench_.*)$")
+# Code of a tuned library that no training run reaches is optimised for size. So a library is tuned only if the runs use much of it.
+set(meseta_tuned_libraries "^(engine_[a-z]+|api|backends_sim|model_(components|results|scenario|workload)|text)$")
 
-function(meseta_optimiser_options target)
-  # A text is built from many calls of these. Each copies or allocates, so inlining it gains little, and makes the code up to a
-  # quarter larger.
-  list(TRANSFORM meseta_not_inlined REPLACE "^.+$" "-force-attribute=\\0:noinline" OUTPUT_VARIABLE options)
-  # A second pass hardly ever finds more to combine. Clang 19 makes none.
-  if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
-    list(APPEND options -instcombine-max-iterations=1)
+if(MESETA_PROFILE STREQUAL "generate")
+  set(meseta_profile_flags -fprofile-generate)
+  add_link_options(-fprofile-generate)
+elseif(MESETA_PROFILE STREQUAL "use")
+  # Threads lose some counts. All code that has run is hot, as the daemons' code would otherwise look cold beside a long simulation.
+  set(meseta_profile_flags -fprofile-use -fprofile-correction -flto --param=hot-bb-count-ws-permille=1000)
+  add_link_options(-flto=auto --param=hot-bb-count-ws-permille=1000)
+elseif(MESETA_PROFILE)
+  message(FATAL_ERROR "MESETA_PROFILE: '${MESETA_PROFILE}': expected generate or use")
+endif()
+
+# meseta_optimise(TARGET units...): sets the flags of the hot units of a target.
+function(meseta_optimise target)
+  if(MESETA_SANITIZE OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_CXX_FLAGS_RELEASE MATCHES "-O3")
+    return()
   endif()
-  if(target MATCHES "^(engine_[a-z]+|model_workload|backends_sim)$" AND NOT MESETA_SANITIZE)
-    # An event passes through dozens of small functions with CHECKs, which clang finds too long to inline.
-    list(APPEND options -inline-threshold=700)
-  elseif(target MATCHES "^(backends_linux|cli.*|harness|mesos_jni)$")
-    # Their time goes into the kernel and other libraries, so only short functions are inlined.
-    list(APPEND options -inline-threshold=125 -inlinehint-threshold=175)
+  set(flags "")
+  if(NOT target MATCHES "${meseta_hottest_libraries}")
+    set(flags -O2)
   endif()
-  list(TRANSFORM options PREPEND "SHELL:-mllvm ")
-  target_compile_options(${target} PRIVATE ${options})
-  # The loops of these call functions and build texts. Unrolling or vectorising them would only cost the compiler time.
-  if(target MATCHES "^(api|backends_linux|cli.*|harness|mesos_jni|model_reader)$")
-    target_compile_options(${target} PRIVATE -fno-unroll-loops -fno-vectorize -fno-slp-vectorize)
+  if(target MATCHES "${meseta_tuned_libraries}")
+    list(APPEND flags ${meseta_profile_flags})
   endif()
+  set_property(SOURCE ${ARGN} APPEND PROPERTY COMPILE_OPTIONS ${flags})
 endfunction()

@@ -1,13 +1,22 @@
 # Settings for all targets: the language, the compiler cache and linker, and the selected parts.
 
-set(CMAKE_CXX_STANDARD 20)
+if(NOT CMAKE_CXX_COMPILER_ID MATCHES "^(GNU|Clang)$" OR CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16
+   OR (CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 22))
+  message(FATAL_ERROR "${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}, but Meseta needs GCC 16 or "
+                      "clang 22. See docs/start/installing.md.")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 # With GNU extensions `linux` and `unix` are macros, and so no names for a namespace.
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_VERIFY_INTERFACE_HEADER_SETS ${DEVELOPER})
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 # Targets in other folders link the packages through the project's libraries.
 set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL ON)
+
+include(GNUInstallDirs)
 
 if(PROJECT_SOURCE_DIR STREQUAL PROJECT_BINARY_DIR)
   message(FATAL_ERROR "Build elsewhere than in the source tree: cmake --preset release")
@@ -25,9 +34,22 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
   find_program(MOLD mold)
   if(MOLD)
-    add_link_options(-fuse-ld=mold)
+    set(CMAKE_LINKER_TYPE MOLD)
   endif()
 endif()
+
+# Clang would use the headers of the system's GCC, which lack much of C++23. So it gets those of the g++ in PATH.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  execute_process(COMMAND g++ -print-file-name= OUTPUT_VARIABLE meseta_gcc_folder OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  set(meseta_gcc_folder "--gcc-install-dir=${meseta_gcc_folder}")
+  string(APPEND CMAKE_CXX_FLAGS " ${meseta_gcc_folder}")
+endif()
+
+# The C++ library of the compiler is newer than that of the system, so programs need its path, and installations carry a copy.
+execute_process(COMMAND "${CMAKE_CXX_COMPILER}" ${meseta_gcc_folder} -print-file-name=libstdc++.so OUTPUT_VARIABLE meseta_cxx_runtime
+                OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+file(REAL_PATH "${meseta_cxx_runtime}" meseta_cxx_runtime)
+cmake_path(GET meseta_cxx_runtime PARENT_PATH CMAKE_BUILD_RPATH)
 
 # Tests are linked with what the libraries are compiled with.
 if(MESETA_SANITIZE)

@@ -6,18 +6,12 @@
 #   meseta_test(engine/limiter DEPS ...)              tests/engine/limiter/*.cpp, one binary
 #   meseta_benches()                                  bench/NAME.cpp or bench/NAME/ becomes build/bench/NAME
 #
-# A dependency is named as its folder's library (engine_base), or in full (tl::expected, yaml-cpp).
+# A dependency is named as its folder's library (engine_base), or in full (Boost::headers, yaml-cpp).
 
 # Useful warnings that both compilers have. -Wsign-conversion is off, as it has too many findings in code with
 # indices. Designated initialisers omit fields on purpose.
 set(meseta_warnings -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion
     -Wnon-virtual-dtor -Woverloaded-virtual -Wcast-qual -Wno-missing-field-initializers)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # GCC 12 has false positives of these warnings (GCC bugs 104475, 105329, 105562, 105651).
-  list(APPEND meseta_warnings -Wno-restrict -Wno-maybe-uninitialized -Wno-use-after-free
-       -Wno-stringop-overflow
-       -Wno-stringop-overread -Wno-array-bounds)
-endif()
 if(MESETA_WERROR)
   list(APPEND meseta_warnings -Werror)
 endif()
@@ -67,9 +61,6 @@ function(meseta_compile_options target)
   # g++ would look for garbage in its memory again and again, which takes a fifth of its time for unoptimised units.
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     target_compile_options(${target} PRIVATE --param=ggc-min-heapsize=1500000)
-  endif()
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    meseta_optimiser_options(${target})
   endif()
   # Some libraries need it, and all users of a precompiled header must have the same flags.
   target_compile_options(${target} PRIVATE -pthread)
@@ -139,7 +130,7 @@ function(meseta_library name)
   add_library(meseta::${name} ALIAS ${name})
   meseta_include_path(folder "${folder}" root)
   target_sources(${name} ${scope} FILE_SET HEADERS BASE_DIRS "${root}" FILES ${headers})
-  target_compile_features(${name} ${scope} cxx_std_20)
+  target_compile_features(${name} ${scope} cxx_std_23)
   meseta_link(${name} ${scope} ${arg_DEPS})
   set_target_properties(${name} PROPERTIES MESETA_FOLDER "${folder}")
   set_property(GLOBAL APPEND PROPERTY meseta_libraries ${name})
@@ -186,9 +177,6 @@ function(meseta_proto name)
   meseta_join_generated(${name} ${generated})
   # There is a lot of it, and it is read once a message. It is never sanitized, so the compiler cache has it from the release build.
   target_compile_options(${name} PRIVATE "$<IF:$<BOOL:${MESETA_ALL_COLD}>,-O0,-O1>" -fno-exceptions)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    meseta_optimiser_options(${name})
-  endif()
   add_library(meseta::${name} ALIAS ${name})
   target_include_directories(${name} SYSTEM PUBLIC "$<BUILD_INTERFACE:${out}>")
   target_link_libraries(${name} PUBLIC protobuf::libprotobuf)
@@ -266,10 +254,9 @@ endfunction()
 
 # A process has each 64 KiB of code resident of which it has run one function. So equal functions become one, as cold units
 # have thousands of them, and the initialisers of all units lie together. No code may compare the addresses of functions.
-# They are LINK_FLAGS, which the tuned program does not inherit: it has another linker.
 function(meseta_compact target)
-  if(MOLD AND meseta_has_cold_units AND NOT MESETA_SANITIZE)
-    set_property(TARGET ${target} PROPERTY LINK_FLAGS "-Wl,--icf=all,-z,keep-text-section-prefix")
+  if(MOLD AND CMAKE_UNITY_BUILD AND NOT MESETA_SANITIZE)
+    target_link_options(${target} PRIVATE LINKER:--icf=all,-z,keep-text-section-prefix)
   endif()
 endfunction()
 

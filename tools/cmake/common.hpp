@@ -61,7 +61,6 @@ extern template class std::vector<std::string>;
 #endif
 
 #ifdef MESETA_COMMON_LINUX
-#define SIMDJSON_THREADS_ENABLED 1  // As the target of simdjson does for the units.
 #include <boost/algorithm/string/join.hpp>
 #include <future>
 

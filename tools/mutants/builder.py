@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator
 import mutate
 from mutate import Mutation
 
-FLAGS = "-w -Wno-error -Wno-invalid-constexpr -ferror-limit=0 -include tools/mutants/mutant.hpp"
+FLAGS = "-w -Wno-error -Wno-invalid-constexpr -include tools/mutants/mutant.hpp"
 PLACE = re.compile(r"^(?:In file included from )?([^\s:]+):(\d+):", re.MULTILINE)
 ERROR = re.compile(r"^(?=\S+:\d+:\d+: (?:fatal )?error: )", re.MULTILINE)
 
@@ -94,7 +94,7 @@ class Builder:
     def compile_unit(self, unit: Unit) -> str | None:
         """Returns the compiler's errors, or None."""
         command, source, paths = unit
-        command = re.sub(r" -include-pch \S+", "", command)  # It has other flags and another folder.
+        command = re.sub(r" -include common/\S+", "", command)  # It has other flags and another folder.
         (target,) = re.findall(r" -o (\S+)", command)
         copy = os.path.join(self.out, os.path.splitext(target)[0])
         os.makedirs(os.path.dirname(copy), exist_ok=True)
@@ -139,9 +139,11 @@ class Builder:
         linked = os.path.join(self.out, program + ".mutants")
         os.makedirs(os.path.dirname(linked), exist_ok=True)
         command = command.replace(f" -o {program} ", f" -o {linked} ")
-        for library in set(re.findall(r"\S+/lib\w+\.a", command)):
-            if os.path.exists(os.path.join(self.out, library)):
-                command = re.sub(rf"(?<= ){re.escape(library)}", os.path.join(self.out, library), command)
+        # The hot units of a library are linked as objects, and its other units from its archive.
+        for file in set(re.findall(r"\S+(?:/lib\w+\.a|\.cpp\.o)(?= )", command)):
+            mutated = os.path.join(self.out, os.path.relpath(os.path.join(self.build, file), self.build))
+            if os.path.exists(mutated):
+                command = re.sub(rf"(?<= ){re.escape(file)}(?= )", mutated, command)
         done = shell(command, self.build)
         if done.returncode != 0:
             raise RuntimeError(done.stderr[:4000])

@@ -8,17 +8,17 @@ import sys
 import tempfile
 from pathlib import Path
 
-from runs import SIMULATIONS, Simulation, environment, simulate
+from runs import SIMULATIONS, simulate
 
 # `run` has a digest of all its events. `check` has none, but counts its events, faults and probes.
 RESULT = re.compile(r'"(?:digest|events|kinds_fired|probes_hit)": [^,\n]+')
 
 
-def results(program: Path, simulation: Simulation) -> list[str]:
+def results(program: Path, simulation: str) -> list[str]:
     with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
-        found = RESULT.findall(simulate(program, simulation, Path(folder), environment()))
+        found = RESULT.findall(simulate(program, simulation, Path(folder)))
     if not found:
-        sys.exit(f"tune: '{program} {simulation.arguments}' has printed no result")
+        sys.exit(f"tune: '{program} {simulation}' has printed no result")
     return found
 
 
@@ -31,7 +31,7 @@ def main() -> None:
         untuned, tuned = (results(program.resolve(), simulation) for program in (flags.untuned, flags.tuned))
         if untuned != tuned:
             lines = difflib.unified_diff(untuned, tuned, str(flags.untuned), str(flags.tuned), lineterm="")
-            sys.exit("\n".join([f"tune: the results of '{simulation.arguments}' differ", *lines]))
+            sys.exit("\n".join([f"tune: the results of '{simulation}' differ", *lines]))
     print(f"tune: the same results in {len(SIMULATIONS)} simulations")
 
 

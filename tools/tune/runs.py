@@ -1,6 +1,6 @@
 """The runs with which the tuned program is trained. A simulation's results must also be those of the untuned program.
 
-A run counts by its weight, however long it takes. Code that no run reaches is optimised for size.
+Code that no run reaches is optimised for size.
 """
 
 import os
@@ -13,15 +13,8 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 @dataclass(frozen=True)
-class Simulation:
-    weight: int
-    arguments: str  # The arguments of meseta, which runs in the repository's root.
-
-
-@dataclass(frozen=True)
 class Cluster:
     """A master on loopback, with a framework whose tasks end at once, and a reader of its pages."""
-    weight: int
     framework: str  # {port} is the master's, and {load} is the program of bench/daemon.
     agent: bool  # Whether a real agent runs the tasks.
 
@@ -30,32 +23,33 @@ SMALL_C2M = "run scenarios/c2m.yaml --set cluster.agent.count=610 --set framewor
 SMALL_FAILOVER = ("run scenarios/failover-40k.yaml --set cluster.agent.count=800 --set frameworks.service.count=2 "
                   "--set frameworks.history.count=2 --set frameworks.launching.count=1 --set goals=[]")
 
+# Each is a line of arguments for meseta, which runs in the repository's root.
 SIMULATIONS = [
-    Simulation(12, SMALL_C2M),
-    Simulation(4, SMALL_C2M + " --set detail=placement"),
-    Simulation(2, SMALL_FAILOVER),
-    Simulation(2, "run bench/simulator/arrivals.yaml"),
-    Simulation(4, "run bench/simulator/arrivals.yaml --set detail=placement"),
-    Simulation(2, "run scenarios/quickstart.yaml"),
-    Simulation(2, "run scenarios/openb.yaml"),
-    Simulation(1, "run scenarios/openb-tight.yaml --set detail=full"),
-    Simulation(1, "run scenarios/gpu-fragmentation.yaml"),
-    Simulation(1, "run scenarios/policy-shootout.yaml"),
-    Simulation(1, "run scenarios/noisy-neighbour.yaml"),
-    Simulation(1, "run scenarios/lending.yaml"),
-    Simulation(1, "run scenarios/rules.yaml"),
-    Simulation(1, "run scenarios/swf.yaml --set detail=full"),
-    Simulation(1, "run scenarios/swf.yaml"),
-    Simulation(3, "check scenarios/swarm.yaml --seeds 1..100"),
-    Simulation(2, "check scenarios/swarm-tiny.yaml --seeds 1..400"),
-    Simulation(1, "check scenarios/preemption-swarm.yaml --seeds 1..30"),
-    Simulation(1, "check scenarios/services.yaml --seeds 1..50"),
+    SMALL_C2M,
+    SMALL_C2M + " --set detail=placement",
+    SMALL_FAILOVER,
+    "run bench/simulator/arrivals.yaml",
+    "run bench/simulator/arrivals.yaml --set detail=placement",
+    "run scenarios/quickstart.yaml",
+    "run scenarios/openb.yaml",
+    "run scenarios/openb-tight.yaml --set detail=full",
+    "run scenarios/gpu-fragmentation.yaml",
+    "run scenarios/policy-shootout.yaml",
+    "run scenarios/noisy-neighbour.yaml",
+    "run scenarios/lending.yaml",
+    "run scenarios/rules.yaml",
+    "run scenarios/swf.yaml --set detail=full",
+    "run scenarios/swf.yaml",
+    "check scenarios/swarm.yaml --seeds 1..100",
+    "check scenarios/swarm-tiny.yaml --seeds 1..400",
+    "check scenarios/preemption-swarm.yaml --seeds 1..30",
+    "check scenarios/services.yaml --seeds 1..50",
 ]
 
 CLUSTERS = [
-    Cluster(6, "{load} --port {port} --agents 50 --tasks 30000", agent=False),
-    Cluster(3, "{load} --port {port} --agents 0 --tasks 1000", agent=True),
-    Cluster(4, "python3 docs/examples/python/batch.py --master 127.0.0.1:{port} 600 true", agent=True),  # JSON
+    Cluster("{load} --port {port} --agents 50 --tasks 30000", agent=False),
+    Cluster("{load} --port {port} --agents 0 --tasks 1000", agent=True),
+    Cluster("python3 docs/examples/python/batch.py --master 127.0.0.1:{port} 600 true", agent=True),  # JSON
 ]
 
 PAGES = ["state", "state-summary", "tasks", "slaves", "frameworks", "roles", "metrics/snapshot", "metrics"]
@@ -68,12 +62,12 @@ def environment() -> dict[str, str]:
     return {name: value for name, value in os.environ.items() if not name.startswith(("MESETA_", "MESOS_"))}
 
 
-def simulate(program: Path, simulation: Simulation, folder: Path, variables: dict[str, str]) -> str:
+def simulate(program: Path, simulation: str, folder: Path) -> str:
     """Its results, as JSON."""
-    command = [str(program), *simulation.arguments.split(), "--json"]
+    command = [str(program), *simulation.split(), "--json"]
     if command[1] == "check":
         command += ["--jobs", "1", "--out", str(folder)]
-    done = subprocess.run(command, cwd=ROOT, env=variables, capture_output=True, text=True, timeout=SECONDS_MAX, check=False)
+    done = subprocess.run(command, cwd=ROOT, env=environment(), capture_output=True, text=True, timeout=SECONDS_MAX, check=False)
     if done.returncode not in (0, 1):  # 1 is a missed goal, which may be one of wall time.
         sys.exit(f"tune: '{' '.join(command)}' has ended with status {done.returncode}\n{done.stdout}{done.stderr}")
     return done.stdout

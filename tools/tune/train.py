@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Do the runs of runs.py with a program that counts what it does, and write one profile of them all."""
+"""Do the runs of runs.py with a program that counts what it does. It adds its counts to the profiles beside its objects."""
 
 import argparse
 import contextlib
@@ -12,15 +12,15 @@ import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 
-from runs import CLUSTERS, PAGES, ROOT, SECONDS_MAX, SIMULATIONS, Cluster, Simulation, environment, simulate
+from runs import CLUSTERS, PAGES, ROOT, SECONDS_MAX, SIMULATIONS, Cluster, environment, simulate
 
 
 @contextlib.contextmanager
-def daemon(program: Path, kind: str, folder: Path, variables: dict[str, str], *flags: str) -> Iterator[str]:
+def daemon(program: Path, kind: str, folder: Path, *flags: str) -> Iterator[str]:
     """Gives its port. It writes its counts when it ends in order."""
     command = [str(program), kind, "--ip=127.0.0.1", "--port=0", f"--work-dir={folder / kind}", *flags]
     log = folder / f"{kind}.log"
-    with log.open("wb") as errors, subprocess.Popen(command, stdout=subprocess.PIPE, stderr=errors, text=True, env=variables) as process:
+    with log.open("wb") as errors, subprocess.Popen(command, stdout=subprocess.PIPE, stderr=errors, text=True, env=environment()) as process:
         try:
             assert process.stdout is not None
             port = re.search(r"127\.0\.0\.1:(\d+)", process.stdout.readline())
@@ -39,14 +39,14 @@ def read_pages(port: str) -> None:
             answer.read()
 
 
-def run_cluster(flags: argparse.Namespace, cluster: Cluster, folder: Path, variables: dict[str, str]) -> None:
+def run_cluster(flags: argparse.Namespace, cluster: Cluster, folder: Path) -> None:
     with contextlib.ExitStack() as started:
-        port = started.enter_context(daemon(flags.program, "master", folder, variables))
+        port = started.enter_context(daemon(flags.program, "master", folder))
         if cluster.agent:
-            started.enter_context(daemon(flags.program, "agent", folder, variables, f"--master=127.0.0.1:{port}",
+            started.enter_context(daemon(flags.program, "agent", folder, f"--master=127.0.0.1:{port}",
                                          "--resources=cpus:40;mem:8192;disk:1024"))
         command = [word.format(port=port, load=flags.load) for word in cluster.framework.split()]
-        framework = started.enter_context(subprocess.Popen(command, cwd=ROOT, env=variables, stdout=subprocess.DEVNULL))
+        framework = started.enter_context(subprocess.Popen(command, cwd=ROOT, env=environment(), stdout=subprocess.DEVNULL))
         started.callback(framework.kill)
         begun = time.monotonic()
         # A number of readings that does not grow on a slow computer.
@@ -57,35 +57,20 @@ def run_cluster(flags: argparse.Namespace, cluster: Cluster, folder: Path, varia
             sys.exit(f"tune: '{' '.join(command)}' has ended with status {framework.returncode}")
 
 
-def count(flags: argparse.Namespace, run: Simulation | Cluster, folder: Path) -> int:
-    """Writes the profile of one run to folder/profile, and returns the sum of its counts."""
-    variables = environment() | {"LLVM_PROFILE_FILE": f"{folder}/%p.profraw"}
-    if isinstance(run, Simulation):
-        print(f"tune: {run.arguments}", flush=True)
-        simulate(flags.program, run, folder, variables)
-    else:
-        print(f"tune: a master{' and an agent' if run.agent else ''}, with {run.framework}", flush=True)
-        run_cluster(flags, run, folder, variables)
-    subprocess.run([flags.profdata, "merge", "-o", folder / "profile", *folder.glob("*.profraw")], check=True)
-    shown = subprocess.check_output([flags.profdata, "show", "--detailed-summary", folder / "profile"], text=True)
-    return int(re.findall(r"(?m)^Total count: (\d+)$", shown)[0])
-
-
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", type=Path, help="The program meseta-counting.")
+    parser.add_argument("program", type=Path, help="The program that was compiled with -fprofile-generate.")
     parser.add_argument("load", type=Path, help="The program of bench/daemon.")
-    parser.add_argument("profdata", help="The program llvm-profdata.")
-    parser.add_argument("profile", type=Path, help="File to write.")
     flags = parser.parse_args()
-    runs: list[Simulation | Cluster] = [*SIMULATIONS, *CLUSTERS]
-    with contextlib.ExitStack() as made:
-        folders = [Path(made.enter_context(tempfile.TemporaryDirectory(prefix="meseta-"))) for _ in runs]
-        totals = [count(flags, run, folder) for run, folder in zip(runs, folders)]
-        # Else the longest simulation would make all code of the daemons look cold.
-        weighted = [f"--weighted-input={run.weight * max(totals) // total},{folder}/profile"
-                    for run, folder, total in zip(runs, folders, totals)]
-        subprocess.run([flags.profdata, "merge", "-o", flags.profile, *weighted], check=True)
+    flags.program, flags.load = flags.program.resolve(), flags.load.resolve()
+    for simulation in SIMULATIONS:
+        print(f"tune: {simulation}", flush=True)
+        with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
+            simulate(flags.program, simulation, Path(folder))
+    for cluster in CLUSTERS:
+        print(f"tune: a master{' and an agent' if cluster.agent else ''}, with {cluster.framework}", flush=True)
+        with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
+            run_cluster(flags, cluster, Path(folder))
 
 
 if __name__ == "__main__":

@@ -213,7 +213,7 @@ void ComposeNetworks::add_names(const ForeignValue& service, StackDraft& stack,
       for (const ForeignValue& alias : network["aliases"].items())
         add_alias(alias.peek(), alias, to, ComposeCase::NameIsTaken);
     }
-    const std::string& address = network["ipv4_address"].peek();
+    const std::string address = network["ipv4_address"].peek();
     if (!address.empty() && is_repeated(address, text))
       report(ComposeCase::FixedAddress, network["ipv4_address"], {to.name()});
   }

@@ -71,7 +71,7 @@ bool convert_app_network(const ForeignValue& from, ServiceDraft& to) {
 // container's port. This is an obstacle if `cmd` uses the variable.
 void note_port_variable(const ForeignValue& app, const ForeignValue& mapping, std::size_t index) {
   const std::string name = "PORT" + std::to_string(index);
-  const std::string& line = app["cmd"].peek();
+  const std::string line = app["cmd"].peek();
   const bool is_used =
       line.find("$" + name) != std::string::npos || line.find("${" + name) != std::string::npos;
   const std::string what =

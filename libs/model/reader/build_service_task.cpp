@@ -316,10 +316,10 @@ services::Behavior build_behavior(const scenario::Behavior& from, const scenario
         quote_input(of.name()) +
             " has no health check that could fail; expected the outcome 'works' or 'fails'");
   }
-  using Outcome = services::Behavior::Outcome;
+  using enum services::Behavior::Outcome;
   services::Behavior behavior{.after = nanoseconds(from.after())};
-  if (from.outcome() == scenario::Behavior::FAILS) behavior.outcome = Outcome::Fails;
-  if (from.outcome() == scenario::Behavior::UNHEALTHY) behavior.outcome = Outcome::Unhealthy;
+  if (from.outcome() == scenario::Behavior::FAILS) behavior.outcome = Fails;
+  if (from.outcome() == scenario::Behavior::UNHEALTHY) behavior.outcome = Unhealthy;
   return behavior;
 }
 

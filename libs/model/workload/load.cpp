@@ -8,11 +8,11 @@ namespace meseta {
 
 Text number_name(std::uint32_t task, std::uint32_t attempt) {
   std::array<char, 24> bytes;
-  char* const bound = bytes.data() + bytes.size();
-  char* end = std::to_chars(bytes.data(), bound, task).ptr;
+  constexpr std::size_t kDigitsMax = 10;
+  char* end = std::to_chars(bytes.data(), bytes.data() + kDigitsMax, task).ptr;
   if (attempt > 0) {
     *end++ = '.';
-    end = std::to_chars(end, bound, attempt).ptr;
+    end = std::to_chars(end, end + kDigitsMax, attempt).ptr;
   }
   return Text({bytes.data(), static_cast<std::size_t>(end - bytes.data())});
 }

@@ -84,7 +84,8 @@ class HookChain final : public Hook {
   }
   Result<void> agent_lost(const HookAgent& agent) override {
     for (const auto& each : chain_) {
-      each.call_reported("agent_lost()", [&](Hook& hook) { return hook.agent_lost(agent); });
+      static_cast<void>(
+          each.call_reported("agent_lost()", [&](Hook& hook) { return hook.agent_lost(agent); }));
     }
     return {};
   }

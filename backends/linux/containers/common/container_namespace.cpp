@@ -59,12 +59,13 @@ Result<NetworkNamespace> make_container_namespace() {
   }
   auto new_namespace = pattern->parent.run(NetworkNamespace::make);
   TRY(new_namespace);
-  TRY(new_namespace->run([]() -> Result<void> {
+  const auto apply_changes = []() -> Result<void> {
     for (const auto& [name, value] : pattern->changes) {
       TRY(set_network_setting(name, value));
     }
     return {};
-  }));
+  };
+  TRY(new_namespace->run(apply_changes));
   return new_namespace;
 }
 

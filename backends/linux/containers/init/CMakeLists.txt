@@ -6,7 +6,6 @@ meseta_borrow(sources backends/linux/io/os folder_tree long_output output_times 
 add_executable(meseta_init ${sources})
 meseta_compile_options(meseta_init)
 meseta_join(meseta_init)
-target_compile_features(meseta_init PRIVATE cxx_std_20)
 target_include_directories(meseta_init PRIVATE ${meseta_include_roots})
 # Sanitizers cannot be linked statically. So the program is dynamic with MESETA_SANITIZE, and ignores those of CMAKE_CXX_FLAGS.
 if(NOT MESETA_SANITIZE)

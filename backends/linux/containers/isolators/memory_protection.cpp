@@ -9,7 +9,7 @@ std::shared_ptr<const void> MemoryProtection::protect(const std::string& cgroup,
   const std::lock_guard lock(mutex_);
   set(cgroup, bytes);
   return {this, [self = shared_from_this(), cgroup](const void*) {
-            const std::lock_guard lock(self->mutex_);
+            const std::lock_guard later_lock(self->mutex_);
             self->set(cgroup, 0);
           }};
 }

@@ -16,11 +16,11 @@
 
 namespace meseta::netlink {
 
-enum class Protocol : std::uint16_t { Ip = 0x0800, Arp = 0x0806 };
+enum class Protocol : std::uint16_t { Ipv4 = 0x0800, Arp = 0x0806 };
 
 struct FilterTable {
   std::uint16_t priority = 1;  // Tables with a lower priority number are tried first.
-  Protocol protocol = Protocol::Ip;
+  Protocol protocol = Protocol::Ipv4;
   std::uint32_t id = 0;  // The table's id from 1 to 0x7ff, or 0 for the root table.
   friend auto operator<=>(const FilterTable&, const FilterTable&) = default;
 };

@@ -39,32 +39,6 @@ Result<Descriptor> listen_for_dns(services::Ip ip, int type) {
   return listener;
 }
 
-// A RelayedStream copies one direction of a TCP connection.
-struct RelayedStream {
-  std::string unsent;
-  bool has_ended = false;
-
-  [[nodiscard]] short source_events() const { return unsent.empty() && !has_ended ? POLLIN : 0; }
-  [[nodiscard]] short target_events() const { return unsent.empty() ? 0 : POLLOUT; }
-
-  // Copies available data from `source` to `target` without blocking. Returns false after an error.
-  bool pass(const Descriptor& source, const Descriptor& target) {
-    if (source_events() != 0) {
-      unsent.resize(kDnsQueryBytesMax);
-      const ssize_t bytes = recv(source.get(), unsent.data(), unsent.size(), 0);
-      if (bytes < 0 && errno != EAGAIN) return false;
-      unsent.resize(static_cast<std::size_t>(std::max<ssize_t>(bytes, 0)));
-      has_ended = bytes == 0;
-      if (has_ended) shutdown(target.get(), SHUT_WR);
-    }
-    if (unsent.empty()) return true;
-    const ssize_t bytes = send(target.get(), unsent.data(), unsent.size(), MSG_NOSIGNAL);
-    if (bytes < 0) return errno == EAGAIN;
-    unsent.erase(0, static_cast<std::size_t>(bytes));
-    return true;
-  }
-};
-
 template <class Request>
 void end_oldest_of_busiest(std::list<Request>& all) {
   std::map<in_addr_t, std::size_t> counts;
@@ -112,6 +86,32 @@ struct ResolverRelay::Query {
   // Each query has its own socket and thus its own source port, which makes answers hard to forge.
   Descriptor socket = Descriptor();
   Clock::time_point deadline;
+};
+
+// A RelayedStream copies one direction of a TCP connection.
+struct RelayedStream {
+  std::string unsent;
+  bool has_ended = false;
+
+  [[nodiscard]] short source_events() const { return unsent.empty() && !has_ended ? POLLIN : 0; }
+  [[nodiscard]] short target_events() const { return unsent.empty() ? 0 : POLLOUT; }
+
+  // Copies available data from `source` to `target` without blocking. Returns false after an error.
+  bool pass(const Descriptor& source, const Descriptor& target) {
+    if (source_events() != 0) {
+      unsent.resize(kDnsQueryBytesMax);
+      const ssize_t bytes = recv(source.get(), unsent.data(), unsent.size(), 0);
+      if (bytes < 0 && errno != EAGAIN) return false;
+      unsent.resize(static_cast<std::size_t>(std::max<ssize_t>(bytes, 0)));
+      has_ended = bytes == 0;
+      if (has_ended) shutdown(target.get(), SHUT_WR);
+    }
+    if (unsent.empty()) return true;
+    const ssize_t bytes = send(target.get(), unsent.data(), unsent.size(), MSG_NOSIGNAL);
+    if (bytes < 0) return errno == EAGAIN;
+    unsent.erase(0, static_cast<std::size_t>(bytes));
+    return true;
+  }
 };
 
 struct ResolverRelay::Connection {

@@ -8,7 +8,6 @@ meseta_borrow(sources engine/resources json_value text_cursor)
 add_executable(meseta_pull ${sources})
 meseta_compile_options(meseta_pull)
 meseta_join(meseta_pull COLD ALL)  # Its time goes to libcurl, libarchive and the kernel.
-target_compile_features(meseta_pull PRIVATE cxx_std_20)
 target_include_directories(meseta_pull PRIVATE ${meseta_include_roots})
 target_link_libraries(meseta_pull PRIVATE PkgConfig::libarchive PkgConfig::libcurl OpenSSL::Crypto)
 set_target_properties(meseta_pull PROPERTIES OUTPUT_NAME meseta-pull

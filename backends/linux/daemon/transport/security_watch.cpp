@@ -17,14 +17,6 @@
 
 namespace meseta {
 
-namespace {
-
-constexpr Duration kSecurityCheckInterval = seconds(1);
-constexpr std::int64_t kReminderSeconds = 86'400;
-constexpr std::int64_t kExpiryNoticeSecondsMax = 14 * kReminderSeconds;
-
-std::atomic<std::uint32_t> sighups_received = 0;
-
 // A fingerprint of a set of files. It changes when one of the files is written, replaced or given
 // other permissions.
 struct FilesStamp {
@@ -33,6 +25,14 @@ struct FilesStamp {
 
   bool operator==(const FilesStamp&) const = default;
 };
+
+namespace {
+
+constexpr Duration kSecurityCheckInterval = seconds(1);
+constexpr std::int64_t kReminderSeconds = 86'400;
+constexpr std::int64_t kExpiryNoticeSecondsMax = 14 * kReminderSeconds;
+
+std::atomic<std::uint32_t> sighups_received = 0;
 
 FilesStamp stamp_of_files(const std::vector<std::string>& files) {
   FilesStamp stamp;

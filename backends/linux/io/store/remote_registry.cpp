@@ -94,28 +94,28 @@ Result<RegistryContent> RemoteRegistry::read() {
 }
 
 Result<void> RemoteRegistry::commit(RegistryHead next, Coordinator::Change change) {
-  using Outcome = Coordinator::Outcome;
+  using Commit = Coordinator::Outcome;
   TRY(writable_);
   next.writer = writer_;
   next.commits = ++commits_;
   change.head = {to_string(next), version_};
   change.election_entry = options_.election_entry;
   bool may_be_applied = false;
-  const auto known = with_retries([&]() -> Result<Outcome> {
-    Outcome outcome = store_->commit(change);
-    if (outcome.kind == Outcome::Kind::Unknown) {
+  const auto known = with_retries([&]() -> Result<Commit> {
+    Commit outcome = store_->commit(change);
+    if (outcome.kind == Commit::Kind::Unknown) {
       may_be_applied = true;
       return refuse(outcome.why);
     }
-    if (outcome.kind == Outcome::Kind::Done || !may_be_applied) return outcome;
+    if (outcome.kind == Commit::Kind::Done || !may_be_applied) return outcome;
     const auto stored = store_->head();
     TRY(stored);
     if (!stored->version || stored->text != change.head.text) return outcome;
-    return Outcome{.kind = Outcome::Kind::Done, .version = *stored->version};
+    return Commit{.kind = Commit::Kind::Done, .version = *stored->version};
   });
   if (!known) return writable_ = refuse(known.error().message);
-  if (known->kind == Outcome::Kind::Refused) return writable_ = refuse(known->why);
-  if (known->kind == Outcome::Kind::Conflict) {
+  if (known->kind == Commit::Kind::Refused) return writable_ = refuse(known->why);
+  if (known->kind == Commit::Kind::Conflict) {
     return writable_ = refuse("the session has ended, or another process has claimed the registry");
   }
   head_ = std::move(next);

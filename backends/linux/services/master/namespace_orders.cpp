@@ -72,38 +72,37 @@ void NamespaceScheduler::submit(NamespaceOrder order) {
 }
 
 ChangeOutcome NamespaceScheduler::execute(NamespaceOrder& order) {
-  using Outcome = ChangeOutcome::Kind;
+  using Kind = ChangeOutcome::Kind;
   const NamespaceChange& asked = order.change;
   const std::string named = "namespace '" + asked.name + "'";
   const auto found = members_.find(asked.name);
   const std::uint64_t edition = found == members_.end() ? 0 : found->second.edition;
   if (asked.edition.value_or(edition) != edition)
-    return {Outcome::Stale, "the " + named + " has changed"};
+    return {Kind::Stale, "the " + named + " has changed"};
   if (const auto free = check_published(asked.name, asked.change.stack); !free)
-    return {Outcome::Refused, free.error().message};
+    return {Kind::Refused, free.error().message};
   if (found == members_.end()) {
     if (asked.adoption || asked.change.kind == services::Change::Kind::Up) return create(order);
-    return {Outcome::Unknown, "unknown " + named};
+    return {Kind::Unknown, "unknown " + named};
   }
   HostedNamespace& space = *found->second.space;
   if (space.head().principal != asked.owner)
-    return {Outcome::Stale, "the " + named + " has a different owner"};
+    return {Kind::Stale, "the " + named + " has a different owner"};
   if (asked.adoption) {
     const std::string& id = asked.adoption->framework_id;
     if (!id.empty() && id == space.head().framework_id)
       return {.text = adoption_lines(space.state())};
-    return {Outcome::NameTaken,
-            "the " + named + " already exists; choose another with --namespace"};
+    return {Kind::NameTaken, "the " + named + " already exists; choose another with --namespace"};
   }
   if (!order.removed_id.empty() && order.removed_id == space.head().framework_id)
     space.note_teardown();
   if (space.lock_reason().empty()) {
     ChangeOutcome outcome = outcome_of_change(change(found->second, asked));
-    if (outcome.kind == Outcome::Done && !asked.check_only) outcome.effects = space.state().effects;
+    if (outcome.kind == Kind::Done && !asked.check_only) outcome.effects = space.state().effects;
     return outcome;
   }
   if (asked.change.kind != services::Change::Kind::Down || !asked.change.subjects.empty()) {
-    return {Outcome::Refused, "the " + named + " is locked: " + space.lock_reason()};
+    return {Kind::Refused, "the " + named + " is locked: " + space.lock_reason()};
   }
   if (!asked.check_only) {
     space.end(batch_);
@@ -144,26 +143,26 @@ Result<NamespaceHead> NamespaceScheduler::adopted_head(const NamespaceOrder& ord
 }
 
 ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
-  using Outcome = ChangeOutcome::Kind;
+  using Kind = ChangeOutcome::Kind;
   NamespaceChange& asked = order.change;
   if (const auto valid = check_namespace(asked.name); !valid)
-    return {Outcome::Refused, valid.error().message};
+    return {Kind::Refused, valid.error().message};
   if (!order.conflicting_id.empty()) {
-    return {Outcome::NameTaken, "another scheduler runs '" + asked.name + "' as the framework " +
-                                    order.conflicting_id +
-                                    "; run your commands in that scheduler's state folder, run "
-                                    "`meseta handover` there, or choose another namespace"};
+    return {Kind::NameTaken, "another scheduler runs '" + asked.name + "' as the framework " +
+                                 order.conflicting_id +
+                                 "; run your commands in that scheduler's state folder, run "
+                                 "`meseta handover` there, or choose another namespace"};
   }
   if (members_.size() >= kNamespacesMax) {
-    return {Outcome::Refused, "the cluster has " + std::to_string(kNamespacesMax) +
-                                  " namespaces, which is the maximum; use an existing namespace"};
+    return {Kind::Refused, "the cluster has " + std::to_string(kNamespacesMax) +
+                               " namespaces, which is the maximum; use an existing namespace"};
   }
   auto head =
       asked.adoption ? adopted_head(order) : NamespaceHead{asked.owner, asked.user, asked.name};
-  if (!head) return {Outcome::Refused, head.error().message};
-  if (head->user.empty()) return {Outcome::Refused, "a new namespace needs a user"};
+  if (!head) return {Kind::Refused, head.error().message};
+  if (head->user.empty()) return {Kind::Refused, "a new namespace needs a user"};
   if (has_volumes_of(head->volume_name, head->principal)) {
-    return {Outcome::NameTaken,
+    return {Kind::NameTaken,
             "this principal has another namespace whose volumes are named after '" +
                 head->volume_name + "'"};
   }
@@ -173,7 +172,7 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
   if (!lines) return outcome_of_change(lines);
   *lines += unknown_users(asked.change, head->user);
   const auto bytes = admit(*head, state, 0);
-  if (!bytes) return {Outcome::Refused, bytes.error().message};
+  if (!bytes) return {Kind::Refused, bytes.error().message};
   if (asked.check_only) return outcome_of_change(lines);
   for (services::Service& service : state.services) service.default_user = head->user;
   ChangeOutcome outcome{

@@ -43,11 +43,11 @@ void VolumeWalks::update(const Resources& total) {
 }
 
 void VolumeWalks::walk(const std::string& folder) {
-  struct Outcome {
+  struct Walked {
     UseFigures::Number used;
     Duration took;
   };
-  const auto outcome = std::make_shared<Outcome>();
+  const auto outcome = std::make_shared<Walked>();
   walking_ = true;
   reactor_.run_in_background(
       Reactor::BackgroundQueue::DiskUsage,

@@ -135,7 +135,7 @@ Filter any_filter(const FilterTable& table, const Link& link) {
 TEST_F(Netlink, FiltersAreReadAsTheyWereWritten) {
   check([](Socket& socket, const Link& link) {
     const FilterTable table{between<std::uint16_t>(1, 0xffff),
-                            *rc::gen::element(Protocol::Ip, Protocol::Arp), between(1, 0x7ff)};
+                            *rc::gen::element(Protocol::Ipv4, Protocol::Arp), between(1, 0x7ff)};
     for (int twice = 0; twice < 2; ++twice) {
       must(add_ingress(socket, link));
       must(add_table(socket, link, table, 256));

@@ -11,12 +11,9 @@ meseta_borrow(sources libs/text base64)
 meseta_borrow(sources engine/base check)
 add_executable(meseta_docker ${sources} ${volume_sources})
 # It also runs inside containers, whose images need not have any library. So it must be static, which sanitizers do not allow.
-meseta_compile_options(meseta_docker UNSANITIZED)
+meseta_compile_options(meseta_docker UNSANITIZED EXCEPTIONS)  # Beast has a `throw`.
 meseta_join(meseta_docker COLD ALL)  # It waits for the Docker engine.
-# In a cold unit its weak functions would be renamed, and other units would miss them.
-target_sources(meseta_docker PRIVATE "${PROJECT_SOURCE_DIR}/libs/text/boost_errors.cpp")
 target_compile_options(meseta_docker PRIVATE -fno-sanitize=all)
-target_compile_features(meseta_docker PRIVATE cxx_std_20)
 target_include_directories(meseta_docker PRIVATE ${meseta_include_roots})
 target_link_options(meseta_docker PRIVATE -static -fno-sanitize=all)
 set_target_properties(meseta_docker PROPERTIES OUTPUT_NAME meseta-docker

@@ -9,7 +9,7 @@ using Action = Filter::Action;
 using Key = Filter::Key;
 
 // Lower priority numbers, which are tried first, are left for the operator's own filters.
-constexpr netlink::FilterTable kIpRoot{5'051, netlink::Protocol::Ip};
+constexpr netlink::FilterTable kIpRoot{5'051, netlink::Protocol::Ipv4};
 constexpr netlink::FilterTable kArpRoot{5'052, netlink::Protocol::Arp};
 constexpr netlink::FilterTable kPortTable{kIpRoot.priority, kIpRoot.protocol, 0x501};
 constexpr netlink::FilterTable kCopyTable{kIpRoot.priority, kIpRoot.protocol, 0x502};
