@@ -68,7 +68,8 @@ GROUPS: dict[str, tuple[int, tuple[str, ...]]] = {
                        "backends/linux/daemon/metrics", "tools/packaging/monitoring")),
 }
 # What a group reads or runs without naming it in its scripts.
-MANUAL = ("docs", "README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "STYLE.md", "bench/README.md", "bench/peers/README.md")
+MANUAL = ("docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "STYLE.md", "bench/README.md",
+          "bench/peers/README.md")
 GROUP_TEXTS = {"packages": MANUAL, "browsers": MANUAL}
 GROUP_OTHERS = {"packages": ("apps", "bench/CMakeLists.txt", "tests/sample_modules")}
 

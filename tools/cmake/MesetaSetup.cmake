@@ -35,6 +35,7 @@ if(PROJECT_IS_TOP_LEVEL)
   find_program(MOLD mold)
   if(MOLD)
     set(CMAKE_LINKER_TYPE MOLD)
+    add_link_options($<$<CXX_COMPILER_ID:GNU>:-fno-link-libatomic>)  # The mold of Debian 13 cannot read GCC's script for it.
   endif()
 endif()
 
