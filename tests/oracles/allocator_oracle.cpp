@@ -77,11 +77,11 @@ void AllocatorOracle::set_whitelist(const std::optional<std::vector<Text>>& host
   for (const auto& [id, agent] : agents_) {
     if (whitelisted(id)) were.insert(id);
   }
-  options_.rules.whitelist.reset();
-  if (hostnames) options_.rules.whitelist.emplace();
-  for (const Text& name : hostnames.value_or(std::vector<Text>{})) {
-    options_.rules.whitelist->insert(name.str());
-  }
+  options_.rules.whitelist = hostnames.transform([](const std::vector<Text>& names) {
+    std::set<std::string> whitelist;
+    for (const Text& name : names) whitelist.insert(name.str());
+    return whitelist;
+  });
   for (const auto& [id, agent] : agents_) {
     if (whitelisted(id) && were.count(id) == 0) look_changed(id, now);
   }

@@ -77,8 +77,11 @@ TEST_F(RegistryContract, ItStaysSmallWhetherOneLeaderChangesItOrMany) {
         leader = registry(10'000);
         epoch = leader->claim({}).value().identity.epoch;
       }
-      ASSERT_TRUE(records ? leader->append(weight(large, i), epoch)
-                          : leader->put(Changes{{"other", large}}));
+      if (records) {
+        ASSERT_TRUE(leader->append(weight(large, i), epoch));
+      } else {
+        ASSERT_TRUE(leader->put(Changes{{"other", large}}));
+      }
       ASSERT_THAT(leader->bytes(), testing::AllOf(testing::Gt(5'000U), testing::Lt(50'000U))) << i;
     }
   }

@@ -40,7 +40,7 @@ Result<void> kill_task(const Flags& flags) {
                                          "&task_id=" + percent_encoded(name));
 }
 
-int kill(const Flags& flags) {
+int run_kill(const Flags& flags) {
   const auto done = kill_task(flags);
   return done ? Met : bad_input(done.error().message);
 }
@@ -49,7 +49,7 @@ int kill(const Flags& flags) {
 
 Command kill_command() {
   static const CommandLine kLine = MasterQuery::with_connection_flags(kKillLine);
-  return {Purpose::RunTasks, &kLine, kill};
+  return {Purpose::RunTasks, &kLine, run_kill};
 }
 
 }  // namespace meseta::cli

@@ -321,14 +321,15 @@ Result<void> MachineStart::await_agent() const {
   if (record.is_master || !notice || !notice->refuses_copies ||
       !accounts::has_lost_address(folder, record))
     return await_page(DaemonKind::Agent, "/readyz");
-  TRY(await(DaemonKind::Agent, [&]() -> Result<void> {
+  const auto read_new_address = [&]() -> Result<void> {
     const auto stored = folder.record();
     TRY(stored);
     if (stored->machine.ip == record.machine.ip)
       return refuse(record.machine.ip + " is no longer an address of this machine");
     record = *stored;
     return {};
-  }));
+  };
+  TRY(await(DaemonKind::Agent, read_new_address));
   daemons.stop();
   TRY(daemons.start(DaemonKind::Agent));
   return await_page(DaemonKind::Agent, "/readyz");

@@ -72,37 +72,38 @@ void NamespaceScheduler::submit(NamespaceOrder order) {
 }
 
 ChangeOutcome NamespaceScheduler::execute(NamespaceOrder& order) {
-  using Kind = ChangeOutcome::Kind;
+  using Verdict = ChangeOutcome::Kind;
   const NamespaceChange& asked = order.change;
   const std::string named = "namespace '" + asked.name + "'";
   const auto found = members_.find(asked.name);
   const std::uint64_t edition = found == members_.end() ? 0 : found->second.edition;
   if (asked.edition.value_or(edition) != edition)
-    return {Kind::Stale, "the " + named + " has changed"};
+    return {Verdict::Stale, "the " + named + " has changed"};
   if (const auto free = check_published(asked.name, asked.change.stack); !free)
-    return {Kind::Refused, free.error().message};
+    return {Verdict::Refused, free.error().message};
   if (found == members_.end()) {
     if (asked.adoption || asked.change.kind == services::Change::Kind::Up) return create(order);
-    return {Kind::Unknown, "unknown " + named};
+    return {Verdict::Unknown, "unknown " + named};
   }
   HostedNamespace& space = *found->second.space;
   if (space.head().principal != asked.owner)
-    return {Kind::Stale, "the " + named + " has a different owner"};
+    return {Verdict::Stale, "the " + named + " has a different owner"};
   if (asked.adoption) {
     const std::string& id = asked.adoption->framework_id;
     if (!id.empty() && id == space.head().framework_id)
       return {.text = adoption_lines(space.state())};
-    return {Kind::NameTaken, "the " + named + " already exists; choose another with --namespace"};
+    return {Verdict::NameTaken,
+            "the " + named + " already exists; choose another with --namespace"};
   }
   if (!order.removed_id.empty() && order.removed_id == space.head().framework_id)
     space.note_teardown();
   if (space.lock_reason().empty()) {
     ChangeOutcome outcome = outcome_of_change(change(found->second, asked));
-    if (outcome.kind == Kind::Done && !asked.check_only) outcome.effects = space.state().effects;
+    if (outcome.kind == Verdict::Done && !asked.check_only) outcome.effects = space.state().effects;
     return outcome;
   }
   if (asked.change.kind != services::Change::Kind::Down || !asked.change.subjects.empty()) {
-    return {Kind::Refused, "the " + named + " is locked: " + space.lock_reason()};
+    return {Verdict::Refused, "the " + named + " is locked: " + space.lock_reason()};
   }
   if (!asked.check_only) {
     space.end(batch_);
@@ -143,26 +144,26 @@ Result<NamespaceHead> NamespaceScheduler::adopted_head(const NamespaceOrder& ord
 }
 
 ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
-  using Kind = ChangeOutcome::Kind;
+  using Verdict = ChangeOutcome::Kind;
   NamespaceChange& asked = order.change;
   if (const auto valid = check_namespace(asked.name); !valid)
-    return {Kind::Refused, valid.error().message};
+    return {Verdict::Refused, valid.error().message};
   if (!order.conflicting_id.empty()) {
-    return {Kind::NameTaken, "another scheduler runs '" + asked.name + "' as the framework " +
-                                 order.conflicting_id +
-                                 "; run your commands in that scheduler's state folder, run "
-                                 "`meseta handover` there, or choose another namespace"};
+    return {Verdict::NameTaken, "another scheduler runs '" + asked.name + "' as the framework " +
+                                    order.conflicting_id +
+                                    "; run your commands in that scheduler's state folder, run "
+                                    "`meseta handover` there, or choose another namespace"};
   }
   if (members_.size() >= kNamespacesMax) {
-    return {Kind::Refused, "the cluster has " + std::to_string(kNamespacesMax) +
-                               " namespaces, which is the maximum; use an existing namespace"};
+    return {Verdict::Refused, "the cluster has " + std::to_string(kNamespacesMax) +
+                                  " namespaces, which is the maximum; use an existing namespace"};
   }
   auto head =
       asked.adoption ? adopted_head(order) : NamespaceHead{asked.owner, asked.user, asked.name};
-  if (!head) return {Kind::Refused, head.error().message};
-  if (head->user.empty()) return {Kind::Refused, "a new namespace needs a user"};
+  if (!head) return {Verdict::Refused, head.error().message};
+  if (head->user.empty()) return {Verdict::Refused, "a new namespace needs a user"};
   if (has_volumes_of(head->volume_name, head->principal)) {
-    return {Kind::NameTaken,
+    return {Verdict::NameTaken,
             "this principal has another namespace whose volumes are named after '" +
                 head->volume_name + "'"};
   }
@@ -172,7 +173,7 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
   if (!lines) return outcome_of_change(lines);
   *lines += unknown_users(asked.change, head->user);
   const auto bytes = admit(*head, state, 0);
-  if (!bytes) return {Kind::Refused, bytes.error().message};
+  if (!bytes) return {Verdict::Refused, bytes.error().message};
   if (asked.check_only) return outcome_of_change(lines);
   for (services::Service& service : state.services) service.default_user = head->user;
   ChangeOutcome outcome{

@@ -310,7 +310,7 @@ TEST(OptionFlags, AFileCanBeginWithAMarkAndHaveQuotes) {
               ::testing::ElementsAre(Text("a"), Text("b")));
 }
 
-const Flag& flag_of(const CommandLine& line, const std::string& name) { return *line.find(name); }
+const Flag& flag_of(const CommandLine& line, const char* name) { return *line.find(name); }
 
 TEST(OptionFlags, HelpHasDefaultsAndRanges) {
   const CommandLine line = with_options({.command = "master"}, all(), {});
