@@ -152,7 +152,8 @@ class Commands(Case):
         tasks = [*(task(f"line{i}", line) for i, line in enumerate(lines)),
                  task("words", {"shell": False, "value": "/bin/sleep", "arguments": ["sleep", "0.1"]}),
                  task("healthy", health_check=health("true")),
-                 task("sick", health_check=health("exit 2")),
+                 # An update has the check's message only if it is sent before the task ends, so the earlier ones need time.
+                 task("sick", health_check={**health("exit 2"), "delay_seconds": 3}),
                  task("checked", check={"type": "COMMAND", "command": {"command": {"value": "exit 9"}}, **OFTEN}),
                  task("late", max_completion_time={"nanoseconds": 10**8}),
                  task("alone", labels=label("meseta.after", "late"))]

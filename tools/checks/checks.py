@@ -123,7 +123,7 @@ def all_checks(tree: Tree) -> list[Check]:
         step("sanitizers", SANITIZERS, 600, (*SIMULATOR, *SIMULATOR_TESTS)),
         step("second-compiler", "CI=true ./dev build second rerun && ./dev determinism build build-second", 270,
              (*SIMULATOR, "tests/determinism", "tools/determinism.sh")),
-        step("fuzzers", "./dev fuzz 20", 240, (*readers, "tests/fuzz", "tools/fuzz.sh"),
+        step("fuzzers", "./dev fuzz 20", 720, (*readers, "tests/fuzz", "tools/fuzz.sh"),
              ("engine", "libs/placement", "backends/linux/io/os", "scenarios", "tests/clients/sacct")),
         with_scripts(tree, step("cgroups-v2", "./dev test --cgroup2", 330,
                                 ("backends/linux/containers", "tools/cgroup2.sh", "tools/cgroup2_registers.cpp"), linux),

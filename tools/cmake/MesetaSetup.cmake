@@ -52,6 +52,8 @@ execute_process(COMMAND "${CMAKE_CXX_COMPILER}" ${meseta_gcc_folder} -print-file
 file(REAL_PATH "${meseta_cxx_runtime}" meseta_cxx_runtime)
 cmake_path(GET meseta_cxx_runtime PARENT_PATH CMAKE_BUILD_RPATH)
 
+add_link_options(LINKER:--build-id)  # The program identifies itself by it, and not every GCC asks for one.
+
 # Tests are linked with what the libraries are compiled with.
 if(MESETA_SANITIZE)
   add_link_options("-fsanitize=${MESETA_SANITIZE}")
