@@ -88,7 +88,7 @@ class Installed(unittest.TestCase):
             encoding="utf-8")
         printed = shell("cd all\n" + "".join(f"meseta module new {kind} my_{kind}\n" for kind in kinds) +
                         "cmake -B build; cmake --build build\nctest --test-dir build --output-on-failure")
-        self.assertIn(f"0 tests failed out of {len(kinds)}", printed)
+        self.assertIn(f"100% tests passed out of {len(kinds)}", printed)
         for kind in kinds:
             self.assertIn('#include "modules/module.hpp"', (SCRATCH / f"all/my_{kind}/my_{kind}.cpp").read_text(encoding="utf-8"))
         without = shell("meseta run all/my_allocator/test.yaml --set policy.allocator=drf --json || true")
