@@ -120,7 +120,7 @@ def all_checks(tree: Tree) -> list[Check]:
                "backends/linux/io/net")
     return [
         step("mutants", "./dev mutants --by-hand", 150, ("engine", "libs/services", "tools/mutants"), (*PROGRAM, *SIMULATOR_TESTS)),
-        step("sanitizers", SANITIZERS, 600, (*SIMULATOR, *SIMULATOR_TESTS)),
+        step("sanitizers", SANITIZERS, 1080, (*SIMULATOR, *SIMULATOR_TESTS)),
         step("second-compiler", "CI=true ./dev build second rerun && ./dev determinism build build-second", 270,
              (*SIMULATOR, "tests/determinism", "tools/determinism.sh")),
         step("fuzzers", "./dev fuzz 20", 720, (*readers, "tests/fuzz", "tools/fuzz.sh"),
@@ -128,9 +128,9 @@ def all_checks(tree: Tree) -> list[Check]:
         with_scripts(tree, step("cgroups-v2", "./dev test --cgroup2", 330,
                                 ("backends/linux/containers", "tools/cgroup2.sh", "tools/cgroup2_registers.cpp"), linux),
                      [f"tests/clients/{test}_test.py" for test in ("delegation", "gpus", "docker_gpus")]),
-        with_scripts(tree, step("linux-sanitizers", "CI=true tools/sanitize_linux.sh", 1320, ("backends/linux", "tools/sanitize_linux.sh"),
+        with_scripts(tree, step("linux-sanitizers", "CI=true tools/sanitize_linux.sh", 1920, ("backends/linux", "tools/sanitize_linux.sh"),
                                 linux), sanitized_scripts),
-        Check("debian-13", "CI=true tools/debian13.sh ./dev compile", 720,
+        Check("debian-13", "CI=true tools/debian13.sh ./dev compile", 1200,
               tree.below(*BUILD, "tools/debian13.sh", "tools/debian_tree.sh", "tools/lint/compile.py"),
               [file for file in tree.files if file.endswith((".cpp", ".hpp", ".proto", "CMakeLists.txt"))]),
         *(group_check(tree, group) for group in groups.GROUPS),

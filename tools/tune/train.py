@@ -20,7 +20,8 @@ def daemon(program: Path, kind: str, folder: Path, *flags: str) -> Iterator[str]
     """Gives its port. It writes its counts when it ends in order."""
     command = [str(program), kind, "--ip=127.0.0.1", "--port=0", f"--work-dir={folder / kind}", *flags]
     log = folder / f"{kind}.log"
-    with log.open("wb") as errors, subprocess.Popen(command, stdout=subprocess.PIPE, stderr=errors, text=True, env=environment()) as process:
+    with (log.open("wb") as errors,
+          subprocess.Popen(command, stdout=subprocess.PIPE, stderr=errors, text=True, env=environment()) as process):
         try:
             assert process.stdout is not None
             port = re.search(r"127\.0\.0\.1:(\d+)", process.stdout.readline())
