@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <cstring>
 #include <optional>
 #include <string>
 #include <utility>
@@ -75,12 +74,7 @@ Result<void> check_library_file(std::string_view content) {
 }
 
 Result<void> check_descriptor(const ModuleHead& head, std::string_view program_version) {
-  // The magic number is compared with memcmp(), because the symbol may be of any type and need not
-  // be aligned.
-  if (std::memcmp(static_cast<const void*>(&head), &ModuleHead::kMagic, sizeof(head.magic)) != 0) {
-    return refuse(
-        "the symbol is not a Meseta module; expected a symbol defined with MESETA_MODULE");
-  }
+  if (head.magic != ModuleHead::kMagic) return refuse(kNotAModule);
   if (head.api_version == nullptr) return refuse("its descriptor has no api_version");
   if (std::string_view(head.api_version) != kModuleApiVersion) {
     return refuse("it uses API version " + quote_input(head.api_version) +

@@ -12,6 +12,9 @@
 
 namespace meseta {
 
+inline constexpr const char* kNotAModule =
+    "the symbol is not a Meseta module; expected a symbol defined with MESETA_MODULE";
+
 // Returns an error if `content` is the file of a library whose modules have another API version.
 // Call it before the library is loaded, because loading runs the library's static initializers. A
 // file without modules passes, so that the later steps can say what is wrong with it.

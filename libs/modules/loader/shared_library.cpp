@@ -2,6 +2,7 @@
 
 #include <dlfcn.h>
 
+#include <cstdint>
 #include <filesystem>
 #include <fstream>
 #include <span>
@@ -15,6 +16,8 @@
 namespace meseta {
 
 namespace {
+
+constexpr std::uintmax_t kLibraryBytesMax = 1U << 30U;
 
 // Returns the content of a file, or an empty string if the file cannot be read.
 std::string content_of(const std::string& path) {
@@ -79,6 +82,9 @@ Result<std::shared_ptr<SharedLibrary>> SharedLibrary::open(const LibraryRequest&
   if (std::filesystem::is_other(path, error)) {  // Opening a pipe would wait for a writer.
     return refuse("cannot open the library: " + path + ": not a file");
   }
+  if (std::filesystem::file_size(path, error) > kLibraryBytesMax && !error) {
+    return refuse("cannot open the library: " + path + ": larger than 1 GiB");
+  }
   if (const auto usable = check_library_file(content_of(path)); !usable) {
     return refuse("cannot open the library: " + path + ": " + usable.error().message);
   }
@@ -91,12 +97,16 @@ Result<std::shared_ptr<SharedLibrary>> SharedLibrary::open(const LibraryRequest&
 SharedLibrary::~SharedLibrary() { dlclose(handle_); }
 
 Result<const ModuleHead*> SharedLibrary::descriptor(const std::string& name) const {
-  const auto* const head = static_cast<const ModuleHead*>(dlsym(handle_, name.c_str()));
-  if (head == nullptr) {
+  const void* const symbol = dlsym(handle_, name.c_str());
+  if (symbol == nullptr) {
     return refuse(path_ +
                   " has no symbol with this name; expected the name that the library passes to "
                   "MESETA_MODULE");
   }
+  // The symbol may be of any type, such as a function.
+  if (reinterpret_cast<std::uintptr_t>(symbol) % alignof(ModuleHead) != 0)
+    return refuse(kNotAModule);
+  const auto* const head = static_cast<const ModuleHead*>(symbol);
   const CrashGuard guard("module '" + name + "' crashed while its descriptor was being checked");
   TRY(check_descriptor(*head, MESETA_VERSION));
   return head;

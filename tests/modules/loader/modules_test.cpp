@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <cstdio>
+#include <filesystem>
 #include <fstream>
 #include <string>
 #include <vector>
@@ -68,6 +69,14 @@ TEST_F(LoadedModules, ALibraryMustBeAnElfFile) {
   EXPECT_THAT(load({{.name = "no_such"}}),
               HasSubstr("libno_such.so: cannot open shared object file"));
   EXPECT_EQ(load({{.file = "/dev/null"}}), "cannot open the library: /dev/null: not a file");
+}
+
+TEST_F(LoadedModules, AHugeFileIsRefusedWithoutBeingRead) {
+  const std::string path = ::testing::TempDir() + "huge_" + std::to_string(getpid()) + ".so";
+  std::ofstream(path).close();
+  std::filesystem::resize_file(path, (1U << 30U) + 1);
+  EXPECT_THAT(load({{.file = path}}), HasSubstr(": larger than 1 GiB"));
+  std::filesystem::remove(path);
 }
 
 // The library aborts when it is loaded. With the magic number and without the API mark, its file
