@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "engine/base/try.hpp"
@@ -84,8 +85,8 @@ class HookChain final : public Hook {
   }
   Result<void> agent_lost(const HookAgent& agent) override {
     for (const auto& each : chain_) {
-      static_cast<void>(
-          each.call_reported("agent_lost()", [&](Hook& hook) { return hook.agent_lost(agent); }));
+      std::ignore =
+          each.call_reported("agent_lost()", [&](Hook& hook) { return hook.agent_lost(agent); });
     }
     return {};
   }
