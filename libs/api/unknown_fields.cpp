@@ -15,7 +15,8 @@ using google::protobuf::Descriptor;
 
 constexpr std::size_t kReportedMax = 10;
 
-std::string describe(const std::string& key, const JsonValue& value, const Descriptor& type) {
+std::string describe_unknown_field(const std::string& key, const JsonValue& value,
+                                   const Descriptor& type) {
   std::vector<std::string> known;
   known.reserve(static_cast<std::size_t>(type.field_count()));
   for (int i = 0; i < type.field_count(); ++i) known.emplace_back(type.field(i)->name());
@@ -34,7 +35,7 @@ void find_unknown(const JsonValue& json, const Descriptor& type, std::vector<std
     const JsonValue& value = json.items[i];
     const auto* const field = type.FindFieldByName(json.keys[i]);
     if (field == nullptr) {
-      found.push_back(describe(json.keys[i], value, type));
+      found.push_back(describe_unknown_field(json.keys[i], value, type));
     } else if (field->message_type() != nullptr && !field->is_map()) {
       find_unknown(value, *field->message_type(), found);
     }
