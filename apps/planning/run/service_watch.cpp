@@ -9,7 +9,7 @@ namespace meseta::planning {
 
 ServiceWatch::ServiceWatch(const Scenario& scenario, const Census& census, Time start)
     : census_(census), framework_(framework_count(scenario) - 1), start_(start) {
-  using Kind = services::Change::Kind;
+  using ChangeKind = services::Change::Kind;
   for (const services::Change& change : scenario.frameworks.back().changes) {
     for (const services::ServiceSpec& spec : change.stack.services) {
       // A service with `instances: all` has no fixed number of instances, so losing an instance
@@ -19,7 +19,7 @@ ServiceWatch::ServiceWatch(const Scenario& scenario, const Census& census, Time 
       if (!spec.terms.job) (headcounts_[spec.name] = {}).set_wanted(start, wanted);
     }
     for (const services::Change::Subject& subject : change.subjects) {
-      const bool scales = change.kind == Kind::Scale || change.kind == Kind::Down;
+      const bool scales = change.kind == ChangeKind::Scale || change.kind == ChangeKind::Down;
       if (!scales || !headcounts_.contains(subject.name)) continue;
       headcounts_[subject.name].set_wanted(start + change.at, subject.instances);
     }

@@ -224,7 +224,7 @@ Result<void> confine(ContainerPlan& plan, std::uint64_t added) {
 Result<void> hide_other_sandboxes(const ContainerConfig& container, ContainerPlan& plan) {
   if (!container.spec.confined || !container.spec.image.empty() || geteuid() != 0) return {};
   namespace fs = std::filesystem;
-  using Mount = ContainerPlan::Mount;
+  using PlannedMount = ContainerPlan::Mount;
   constexpr std::uint64_t kBytesOfMountPoints = 64U << 10U;
   // A task of a task group needs its executor's whole sandbox, which the group's tasks share.
   const fs::path own = container.parent.empty() ? container.sandbox : container.parent;
@@ -232,7 +232,7 @@ Result<void> hide_other_sandboxes(const ContainerConfig& container, ContainerPla
   std::error_code error;
   const fs::path real_own = fs::canonical(own, error);
   if (error) return refuse("cannot find the sandbox " + own.string() + ": " + error.message());
-  std::vector<Mount> mounts;
+  std::vector<PlannedMount> mounts;
   fs::path hidden;
   // Each of these folders is hidden separately if needed, because an operator can have replaced any
   // of them by a link to another disk.
@@ -243,8 +243,9 @@ Result<void> hide_other_sandboxes(const ContainerConfig& container, ContainerPla
     if (error) return refuse("cannot find " + folder.string() + ": " + error.message());
     if (!hidden.empty() && real.native().starts_with(hidden.native() + "/")) continue;
     if (std::exchange(hidden, real) == real) continue;
-    mounts.push_back({.kind = Mount::Kind::Memory, .target = real, .size = kBytesOfMountPoints});
-    mounts.push_back({.kind = Mount::Kind::Provided,
+    mounts.push_back(
+        {.kind = PlannedMount::Kind::Memory, .target = real, .size = kBytesOfMountPoints});
+    mounts.push_back({.kind = PlannedMount::Kind::Provided,
                       .source = real_own,
                       .target = real / own.lexically_relative(folder)});
   }

@@ -24,7 +24,7 @@ constexpr const char* kImageLetters =
 constexpr std::int64_t kNoLimit = std::numeric_limits<std::int64_t>::max();
 constexpr std::int64_t kQuotaMin = 1'000;
 // The OOM score adjustment for tasks that may use more memory than they requested.
-constexpr std::int64_t kOomScore = 500;
+constexpr std::int64_t kBurstableOomScore = 500;
 
 void set_resources(const ContainerConfig& container, const DockerOptions& options,
                    JsonObject& host) {
@@ -44,7 +44,7 @@ void set_resources(const ContainerConfig& container, const DockerOptions& option
   host.set_number("Memory", most);
   // MemorySwap limits memory plus swap, so this value allows no additional swap.
   host.set_number("MemorySwap", most);
-  if (most > least) host.set_number("OomScoreAdj", kOomScore);
+  if (most > least) host.set_number("OomScoreAdj", kBurstableOomScore);
 }
 
 }  // namespace
