@@ -18,7 +18,7 @@ TEST(ElectionHints, AReaderThatDoesNotPollHearsOfEachChange) {
                            .session_timeout = minutes(5)};
   const auto first = Coordinator::create(access).value();
   const auto second = Coordinator::create(access).value();
-  ASSERT_TRUE(first->join_election("first", {"{}", ""}));
+  ASSERT_TRUE(first->join_election("first", "{}"));
 
   std::mutex mutex;
   std::condition_variable bell;
@@ -38,7 +38,7 @@ TEST(ElectionHints, AReaderThatDoesNotPollHearsOfEachChange) {
     return true;
   };
   ASSERT_EQ(reader->master_infos().value().size(), 1U);
-  ASSERT_TRUE(second->join_election("second", {"{}", ""}));
+  ASSERT_TRUE(second->join_election("second", "{}"));
   ASSERT_TRUE(hears_of(2));
   first->leave_election();
   EXPECT_TRUE(hears_of(1));
