@@ -27,7 +27,7 @@ string(JOIN "|" meseta_cold_with_sanitizers api backends_linux "cli.*" harness "
        "model_(components|reader|results|scenario|traces)" "modules_.*" "planning.*" services text)
 
 # Each unit has its own copies of the inline functions and templates that it calls, and the linker keeps the first copy that it sees.
-# So a program gets these units of a library as objects, ahead of its own objects and of all archives. Otherwise optimised code would
+# So a program gets the given units of the library as objects, ahead of its own objects and of all archives. Otherwise optimised code would
 # call the unoptimised std::sort of a cold unit or a test.
 function(meseta_link_first library)
   foreach(unit IN LISTS ARGN)
@@ -39,6 +39,7 @@ function(meseta_link_first library)
   endforeach()
 endfunction()
 
+# Installs the objects that meseta_link_first() has chosen for the given libraries, as the exported targets refer to them.
 function(meseta_install_hot_units component)
   foreach(library IN LISTS ARGN)
     get_property(objects TARGET ${library} PROPERTY MESETA_FIRST_OBJECTS)

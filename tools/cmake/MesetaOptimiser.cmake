@@ -1,6 +1,6 @@
 # Tells the optimiser of GCC where its work pays, as it takes most of the time of a build.
 
-# An event passes through dozens of small functions of these libraries.
+# These libraries keep -O3, because an event passes through dozens of their small functions. All other hot units get -O2.
 set(meseta_hottest_libraries "^(engine_[a-z]+|model_workload|backends_sim|bench_.*)$")
 # Code of a tuned library that no training run reaches is optimised for size. So a library is tuned only if the runs use much of it.
 set(meseta_tuned_libraries "^(engine_[a-z]+|api|backends_sim|model_(components|results|scenario|workload)|text)$")

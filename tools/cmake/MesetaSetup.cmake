@@ -52,7 +52,7 @@ execute_process(COMMAND "${CMAKE_CXX_COMPILER}" ${meseta_gcc_folder} -print-file
 file(REAL_PATH "${meseta_cxx_runtime}" meseta_cxx_runtime)
 cmake_path(GET meseta_cxx_runtime PARENT_PATH CMAKE_BUILD_RPATH)
 
-add_link_options(LINKER:--build-id)  # The program identifies itself by it, and not every GCC asks for one.
+add_link_options(LINKER:--build-id)  # program_id() reads the build id, which not every GCC adds by default.
 
 # Tests are linked with what the libraries are compiled with.
 if(MESETA_SANITIZE)
