@@ -5,8 +5,8 @@
 # usage: tools/determinism.sh [FOLDER...]     default: build and every build-* that has a `rerun`
 #
 # build/meseta records a history of each scenario. The `rerun` of each folder simulates it again from
-# the configuration in the history, compares all events and prints the first one that differs. Then each
-# `rerun` draws faults of every kind, as `meseta check` does, and must print the digests of build/rerun.
+# the configuration in the history, compares all events and prints the first one that differs.
+# Each `rerun` also runs two scenarios under drawn faults of every kind. Its digests must equal those of build/rerun.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

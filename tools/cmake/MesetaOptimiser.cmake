@@ -5,7 +5,9 @@ set(meseta_hottest_libraries "^(engine_[a-z]+|model_workload|backends_sim|bench_
 # Code of a tuned library that no training run reaches is optimised for size. So a library is tuned only if the runs use much of it.
 set(meseta_tuned_libraries "^(engine_[a-z]+|api|backends_sim|model_(components|results|scenario|workload)|text)$")
 
-if(MESETA_PROFILE STREQUAL "generate")
+if(MESETA_PROFILE AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  message(FATAL_ERROR "MESETA_PROFILE needs GCC; use ./dev tune")
+elseif(MESETA_PROFILE STREQUAL "generate")
   set(meseta_profile_flags -fprofile-generate)
   add_link_options(-fprofile-generate)
 elseif(MESETA_PROFILE STREQUAL "use")
@@ -18,7 +20,8 @@ endif()
 
 # meseta_optimise(TARGET units...): sets the flags of the hot units of a target.
 function(meseta_optimise target)
-  if(MESETA_SANITIZE OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_CXX_FLAGS_RELEASE MATCHES "-O3")
+  string(TOUPPER "${CMAKE_BUILD_TYPE}" type)
+  if(MESETA_SANITIZE OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_CXX_FLAGS_${type} MATCHES "-O3")
     return()
   endif()
   set(flags "")
