@@ -25,14 +25,16 @@ std::uint64_t taken = 0;  // The number of allocations.
 
 }  // namespace
 
-void* operator new(std::size_t size) {
+// If one of these were inlined, GCC would compare malloc() or free() with the other operator and
+// report a mismatch.
+[[gnu::noinline]] void* operator new(std::size_t size) {
   ++taken;
   void* const memory = std::malloc(size);
   CHECK(memory != nullptr);
   return memory;
 }
-void operator delete(void* memory) noexcept { std::free(memory); }
-void operator delete(void* memory, std::size_t) noexcept { std::free(memory); }
+[[gnu::noinline]] void operator delete(void* memory) noexcept { std::free(memory); }
+[[gnu::noinline]] void operator delete(void* memory, std::size_t) noexcept { std::free(memory); }
 
 namespace meseta::bench {
 namespace {

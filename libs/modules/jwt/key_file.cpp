@@ -26,7 +26,7 @@ std::string KeyFile::with_file_prefix(const std::string& text) const {
 }
 
 Result<std::string> KeyFile::read() const {
-  const std::unique_ptr<std::FILE, decltype(&std::fclose)> file(
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(
       std::fopen(options_.path.c_str(), "rbe"), std::fclose);
   if (!file) return refuse(std::strerror(errno));
   std::string text;
