@@ -191,10 +191,12 @@ void Exclusions::drop_client(ClientSlot client) {
 std::vector<AgentSlot> Exclusions::set_whitelist(
     const std::optional<std::vector<Text>>& hostnames) {
   CHECK(!hostnames || hostnames->size() <= kWhitelistMax);
-  whitelist_.reset();
   if (hostnames) {
-    whitelist_.emplace();
-    for (const Text& hostname : *hostnames) whitelist_->insert(hostname, true);
+    Lookup<Text, bool> listed;
+    for (const Text& hostname : *hostnames) listed.insert(hostname, true);
+    whitelist_ = std::move(listed);
+  } else {
+    whitelist_.reset();
   }
   std::vector<AgentSlot> admitted;
   for (AgentSlot slot = 0; slot < agents_.size(); ++slot) {

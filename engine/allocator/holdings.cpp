@@ -11,8 +11,8 @@ using Part = SharedVolumes::Part;
 
 // Returns the resources of an offer to its agent, and adds their amounts to `sums`. The caller must
 // then pass `sums` to discharge(), which updates the client.
-[[gnu::flatten]] void Allocator::State::free_offer(const Holder& holder, const Resources& resources,
-                                                   OfferSums& sums) {
+void Allocator::State::free_offer(const Holder& holder, const Resources& resources,
+                                  OfferSums& sums) {
   Agent& agent = agents[holder.agent];
   const Resources& taken = unshared(holder.agent, resources);
   taken.add_scalars_to(sums.scalars);
@@ -78,9 +78,9 @@ void Allocator::decline(FrameworkId framework, const Text& role, AgentId agent,
   decline(framework, role, {&offer, 1}, now, refuse);
 }
 
-[[gnu::flatten]] void Allocator::decline(FrameworkId framework, const Text& role,
-                                         std::span<const DeclinedOffer> offers, Time now,
-                                         std::optional<Duration> refuse) {
+void Allocator::decline(FrameworkId framework, const Text& role,
+                        std::span<const DeclinedOffer> offers, Time now,
+                        std::optional<Duration> refuse) {
   State& state = *state_;
   state.advance_to(now);
   const ClientSlot client = state.client_slot(framework, role);

@@ -124,8 +124,8 @@ void on(State& m, const Decline& call, Slot framework, const Turn& turn) {
   decline(m, framework, call.offers, call.refuse, turn);
 }
 
-[[gnu::flatten]] void decline(State& m, Slot framework, std::span<const OfferId> offers,
-                              std::optional<Duration> refuse, const Turn& turn) {
+void decline(State& m, Slot framework, std::span<const OfferId> offers,
+             std::optional<Duration> refuse, const Turn& turn) {
   if (offers.size() > m.options.offers_per_call_max) {
     ++m.stats.refusals;
     return;

@@ -4,7 +4,7 @@
 #
 #   meseta_join(cli PRECOMPILED nodes COLD flags/* !flags/flag_text help EXCEPTIONS flags/flags)
 #
-# PRECOMPILED: the kind of precompiled header (MesetaPrecompile.cmake).
+# PRECOMPILED: the kind of precompiled header for the cold units (MesetaPrecompile.cmake).
 # COLD: ALL, or patterns for sources, relative to the current folder and without `.cpp`. One with `!` takes sources out again.
 # Cold sources run seldom, or beside much slower calls of the kernel. They are not optimised, which saves most of their
 # compile time.
@@ -140,11 +140,8 @@ function(meseta_add_units target name)
   elseif(type STREQUAL "STATIC_LIBRARY")
     meseta_link_first(${target} ${hot})
   endif()
-  if(arg_PRECOMPILED AND hot)
-    meseta_precompile(${target} ${arg_PRECOMPILED} UNITS ${hot})
-  endif()
   if(arg_PRECOMPILED AND cold)
-    meseta_precompile(${target} ${arg_PRECOMPILED} COLD UNITS ${cold})
+    meseta_precompile(${target} ${arg_PRECOMPILED} UNITS ${cold})
   endif()
 endfunction()
 

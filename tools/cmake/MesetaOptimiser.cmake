@@ -2,6 +2,8 @@
 
 # These libraries keep -O3, because an event passes through dozens of their small functions. All other hot units get -O2.
 set(meseta_hottest_libraries "^(engine_[a-z]+|model_workload|backends_sim|bench_.*)$")
+# A joined unit is so large that GCC would reach its limit of growth before it has inlined those functions.
+set(meseta_hottest_flags --param=inline-unit-growth=250 --param=max-inline-insns-auto=80)
 # Code of a tuned library that no training run reaches is optimised for size. So a library is tuned only if the runs use much of it.
 set(meseta_tuned_libraries "^(engine_[a-z]+|api|backends_sim|model_(components|results|scenario|workload)|text)$")
 
@@ -24,9 +26,9 @@ function(meseta_optimise target)
   if(MESETA_SANITIZE OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_CXX_FLAGS_${type} MATCHES "-O3")
     return()
   endif()
-  set(flags "")
-  if(NOT target MATCHES "${meseta_hottest_libraries}")
-    set(flags -O2)
+  set(flags -O2)
+  if(target MATCHES "${meseta_hottest_libraries}")
+    set(flags ${meseta_hottest_flags})
   endif()
   if(target MATCHES "${meseta_tuned_libraries}")
     list(APPEND flags ${meseta_profile_flags})

@@ -1,4 +1,5 @@
-# Precompiles the headers that nearly all sources include, once for all units with the same flags.
+# Precompiles the headers that nearly all sources include, once for all cold units. Hot units do not use the result, because GCC
+# would silently optimise them with the settings that it has stored in the precompiled header.
 #
 #   meseta_precompile(engine_limiter events UNITS units...)    each kind is made once; see common.hpp
 #
@@ -40,24 +41,17 @@ function(meseta_add_precompiled name kind target)
   add_custom_target(meseta_common_${name} DEPENDS "${precompiled}")
 endfunction()
 
-# meseta_precompile(TARGET KIND [COLD] UNITS units...). COLD: the units are not optimised.
 function(meseta_precompile target kind)
-  cmake_parse_arguments(PARSE_ARGV 2 arg "COLD" "" "UNITS")
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "UNITS")
   if(NOT CMAKE_UNITY_BUILD OR NOT CMAKE_GENERATOR STREQUAL "Ninja")
     return()
   endif()
-  set(suffix "")
-  set(flags "")
-  if(arg_COLD)
-    set(suffix _cold)
-    set(flags ${meseta_cold_flags})
-  endif()
-  set(name ${kind}${suffix})
+  set(name ${kind}_cold)
   if(NOT TARGET meseta_common_${name})
-    meseta_add_precompiled(${name} ${kind} ${target} ${flags})
+    meseta_add_precompiled(${name} ${kind} ${target} ${meseta_cold_flags})
     # Ninja works in the order of the folders. In the folder of its first user, all units that are left would wait for this header.
     if(kind STREQUAL "events")
-      meseta_add_precompiled(nodes${suffix} nodes ${target} ${flags})
+      meseta_add_precompiled(nodes_cold nodes ${target} ${meseta_cold_flags})
     endif()
   endif()
   add_dependencies(${target} meseta_common_${name})

@@ -20,7 +20,7 @@
 #include "engine/event/outbox.hpp"
 
 // Cold units call the optimised code of engine/base/string_code.cpp instead of making their own.
-#if !defined(__OPTIMIZE__) && !defined(_GLIBCXX_ASSERTIONS)
+#ifndef _GLIBCXX_ASSERTIONS
 extern template class std::basic_string<char>;
 extern template class std::vector<std::string>;
 #endif
@@ -64,10 +64,6 @@ extern template class std::vector<std::string>;
 #include <boost/algorithm/string/join.hpp>
 #include <future>
 
-#include "text/page_values.hpp"
-
-// Only for cold units, so that a change of these headers does not optimise the simulator again.
-#ifndef __OPTIMIZE__
 #include "backends/linux/accounts/accounts.hpp"
 #include "backends/linux/containers/launcher/host_launcher.hpp"
 #include "backends/linux/daemon/pages/daemon_pages.hpp"
@@ -75,7 +71,7 @@ extern template class std::vector<std::string>;
 #include "backends/linux/io/net/http_client.hpp"
 #include "backends/linux/io/net/http_server.hpp"
 #include "services/status.hpp"
-#endif
+#include "text/page_values.hpp"
 #endif
 
 #ifdef MESETA_COMMON_TESTS

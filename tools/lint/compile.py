@@ -19,13 +19,10 @@ import sys
 LEFT_OUT = re.compile(r"_proto_0[.]cpp$|[.]pb[.]cc$|/embedded/|/build_info[.]cpp$|_verify_interface_header_sets/"
                       r"|CMakeFiles/bench_(?!allocator_workloads)")
 OUTPUT = re.compile(r" -o \S+ -c ")
-# As no code is generated, the precompiled headers of cold units serve the hot ones too.
-HOT_HEADER = re.compile(r"(-include common/(?:events|nodes))[.]hpp")
 
 
 def errors(entry: dict[str, str]) -> str:
-    command, is_hot = HOT_HEADER.subn(r"\1_cold.hpp", entry["command"])
-    command = OUTPUT.sub(" -fsyntax-only -O0 " if is_hot else " -fsyntax-only ", command)
+    command = OUTPUT.sub(" -fsyntax-only ", entry["command"])
     done = subprocess.run(command, shell=True, cwd=entry["directory"], capture_output=True, text=True, check=False)
     return (done.stderr or f"{entry['file']}: exit status {done.returncode}\n") if done.returncode else ""
 
