@@ -76,12 +76,12 @@ Quantities AllocatorBooks::used(FrameworkId framework) const {
 
 Quantities AllocatorBooks::used(FrameworkId framework, const Text& role) const {
   const auto client = client_in_role(*state_, framework, role);
-  return client ? used_by(*state_, {&*client, 1}) : Quantities();
+  return client ? used_by(*state_, {client, 1}) : Quantities();
 }
 
 Quantities AllocatorBooks::offered(FrameworkId framework, const Text& role) const {
   const auto client = client_in_role(*state_, framework, role);
-  return client ? offered_to(*state_, {&*client, 1}) : Quantities();
+  return client ? offered_to(*state_, {client, 1}) : Quantities();
 }
 
 std::uint64_t AllocatorBooks::filters(FrameworkId framework, const Text& role) const {

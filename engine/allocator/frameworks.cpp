@@ -5,7 +5,7 @@
 namespace meseta {
 
 ClientSlot Allocator::State::client_made(std::uint32_t framework, const Text& role) {
-  if (const auto found = find_client(frameworks[framework], role)) return *found;
+  if (const ClientSlot* const found = find_client(frameworks[framework], role)) return *found;
   const ClientSlot slot = clients.make({.framework = framework, .role = role});
   frameworks[framework].clients.push_back(slot);
   known_clients.set(slot);

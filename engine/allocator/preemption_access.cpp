@@ -39,8 +39,9 @@ std::vector<WaitingShape> Allocator::PreemptionAccess::shapes(FrameworkId framew
                                                               const Text& role) const {
   const std::uint32_t* const slot = state_.framework_slots.find(framework);
   if (slot == nullptr) return {};
-  const std::optional<ClientSlot> client = state_.find_client(state_.frameworks[*slot], role);
-  if (!client || !state_.demands.clients.test(*client) || state_.clients[*client].suppressed)
+  const ClientSlot* const client = state_.find_client(state_.frameworks[*slot], role);
+  if (client == nullptr || !state_.demands.clients.test(*client) ||
+      state_.clients[*client].suppressed)
     return {};
   std::vector<WaitingShape> all;
   for (ShapeEntry& entry : state_.demands.of(*client).shapes()) {

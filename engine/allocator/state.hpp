@@ -41,8 +41,9 @@ class AllocatorBooks::State {
 
   [[nodiscard]] AgentSlot agent_slot(AgentId agent) const;
   [[nodiscard]] std::uint32_t framework_slot(FrameworkId framework) const;
-  [[nodiscard]] std::optional<ClientSlot> find_client(const Framework& framework,
-                                                      const Text& role) const;
+  // Returns null if the framework has no client in the role. GCC would pass an optional through
+  // memory, which stalls the processor.
+  [[nodiscard]] const ClientSlot* find_client(const Framework& framework, const Text& role) const;
   [[nodiscard]] ClientSlot client_slot(FrameworkId framework, const Text& role) const;
   ClientSlot client_made(std::uint32_t framework, const Text& role);
   void subscribe(std::uint32_t framework, const Subscription& subscription);
@@ -250,18 +251,18 @@ inline std::uint32_t AllocatorBooks::State::framework_slot(FrameworkId framework
   return *slot;
 }
 
-inline std::optional<ClientSlot> AllocatorBooks::State::find_client(const Framework& framework,
-                                                                    const Text& role) const {
-  for (const ClientSlot client : framework.clients) {
-    if (clients[client].role == role) return client;
+inline const ClientSlot* AllocatorBooks::State::find_client(const Framework& framework,
+                                                            const Text& role) const {
+  for (const ClientSlot& client : framework.clients) {
+    if (clients[client].role == role) return &client;
   }
-  return std::nullopt;
+  return nullptr;
 }
 
 inline ClientSlot AllocatorBooks::State::client_slot(FrameworkId framework,
                                                      const Text& role) const {
-  const std::optional<ClientSlot> client = find_client(frameworks[framework_slot(framework)], role);
-  CHECK(client.has_value());
+  const ClientSlot* const client = find_client(frameworks[framework_slot(framework)], role);
+  CHECK(client != nullptr);
   return *client;
 }
 
