@@ -4,6 +4,7 @@
 The samples are in tests/stored, so these tests need no released program.
 """
 
+import json
 import os
 import re
 import tarfile
@@ -13,8 +14,8 @@ from pathlib import Path
 from typing import Any
 
 from cluster import closed_port
+from framework import scalar
 from joined import Person
-from master_client import offer_to
 from sample_case import SampleCase, for_each_sample
 from sample_daemon import LOCAL_PORT, sample_host
 from sample_files import HOSTNAME, ORIGIN, SAMPLES, UNUSED_PID, sampled_commits, stores_of
@@ -90,12 +91,12 @@ class Agents(SampleCase):
         if any("eng" in one["reserved_resources"] for one in recorded["agents"]):
             self.assertTrue((self.user.home / "agent/node/volumes/roles/eng/data").is_dir())
 
-        framework = self.subscribe(recorded["framework"])
-        self.assertEqual(comparable(framework.state_of("failed", "TASK_FAILED"), recorded["update"]), recorded["update"])
         for uri, content in recorded["cached"].items():  # No server has this file any more, so it must come from the cache.
-            framework.launch(offer_to(framework), "again", {"value": "cat input", "uris": [{"value": uri, "cache": True}]})
-            self.assertEqual(framework.state_of("again", "TASK_FINISHED", "TASK_FAILED")["state"], "TASK_FINISHED")
-            self.assertEqual(agent.first_line("again"), content)
+            task = {"name": "again", "resources": [scalar("cpus", 0.1), scalar("mem", 32)],
+                    "command": {"value": "cat input", "uris": [{"value": uri, "cache": True}]}}
+            self.assertEqual(self.user.run("execute", "--task", json.dumps(task)), content)
+        update = self.subscribe(recorded["framework"]).state_of("failed", "TASK_FAILED")
+        self.assertEqual(comparable(update, recorded["update"]), recorded["update"])
 
     @for_each_sample("local")
     def test_a_local_cluster_keeps_its_agent(self) -> None:
