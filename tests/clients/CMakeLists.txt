@@ -17,7 +17,7 @@ set(costs manual_containers 20 manual_frameworks 20 manual_operators 20 manual_s
           jvm_masters 30 listings_client 20 logs 35 many_agents 12 master_events 70 mesos_go 20 operating 20 passing_errors 35 port_mapping 15
           priorities_upgrade 55 readme 70 registry 20 serve_time 15 service_commands 25 service_drain 20 service_use 25 shop 70 spark 40
           postgres_data 40 stay_up 25
-          store_faults 100 store_finding 20 store_served 25 store_guide 20 store_handover 55 stores 15 survival 15 sweep 15 traffic 20 tutorial 15 up 15
+          store_faults 100 store_finding 20 store_served 25 store_guide 20 store_handover 55 stored_samples 30 stores 15 survival 15 sweep 15 traffic 20 tutorial 15 up 15
           up_addresses 60 up_data 25 up_failover 30 up_proxy 40 up_sidecars 25 usage 30 web_page 40 web_planning 20 web_report 30
           web_services 20 docker_networks 70 networks_upgrade 15 untidy_hosts 200 machine_identity 70)
 
@@ -32,7 +32,7 @@ if(TARGET meseta)
     list(REMOVE_ITEM tests command_reference_test.py)  # It is that of the whole program.
   endif()
   if(NOT MESETA_WITH_ZOOKEEPER OR NOT MESETA_WITH_ETCD)
-    list(FILTER tests EXCLUDE REGEX "^(store|cluster_upgrade)")
+    list(FILTER tests EXCLUDE REGEX "^(store[s_]|cluster_upgrade)")
   endif()
   if(NOT MESETA_WITH_LUA)
     list(REMOVE_ITEM tests readme_test.py)
