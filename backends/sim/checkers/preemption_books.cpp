@@ -149,8 +149,8 @@ void PreemptionBooks::begin(const Elected& elected) {
   suppressed_at_first_.clear();
   registrations_.clear();
   deactivated_.clear();
-  whitelist_.reset();
-  if (policy_.whitelist) whitelist_.emplace(policy_.whitelist->begin(), policy_.whitelist->end());
+  whitelist_ = policy_.whitelist.transform(
+      [](const auto& hostnames) { return std::vector<Text>(hostnames.begin(), hostnames.end()); });
   for (const Record& record : elected.records) apply(record);
   read_quotas();
 }
