@@ -2,7 +2,7 @@
 
 # These libraries keep -O3, because an event passes through dozens of their small functions. All other hot units get -O2.
 set(meseta_hottest_libraries "^(engine_[a-z]+|model_workload|backends_sim|bench_.*)$")
-# A joined unit is so large that GCC would reach its limit of growth before it has inlined those functions.
+# In a joined unit, GCC would reach its default limit of growth before it has inlined the small functions of the hottest libraries.
 set(meseta_hottest_flags --param=inline-unit-growth=250 --param=max-inline-insns-auto=80)
 # Code of a tuned library that no training run reaches is optimised for size. So a library is tuned only if the runs use much of it.
 set(meseta_tuned_libraries "^(engine_[a-z]+|api|backends_sim|model_(components|results|scenario|workload)|text)$")
